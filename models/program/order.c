@@ -128,6 +128,7 @@ void order_begin(struct program_state *state) {
     } else if (member->test <= TEST_RUNS) {
         member->is_awaited = is_awaited(state->node);
         member->test = params->role == PROGRAM_TEST ? TEST_WAITS : TEST_NONE;
+        member->is_load = is_test(state->node, WHEN_DURING);
         member->has_verdict = params->verdict;
         member->is_waiting = true;
         order_try(state);

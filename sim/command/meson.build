@@ -67,6 +67,7 @@ command_sources = [
   'base/terminal.c',
   'base/programs_file.c',
   'base/user_programs.c',
+  'run/program_files.c',
   'run/program_logs.c',
   'check/check_page.c',
   'check/history_json.c',

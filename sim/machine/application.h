@@ -17,9 +17,9 @@ struct member {
     bool is_waiting; /* for others, before it starts */
     bool is_awaited; /* faults and the load wait until it has been ready once */
     bool has_been_ready;
-    const char *lack;     /* why it is not ready, although it has started; NULL: it is, or it has not started */
-    enum test_state test; /* faults spare all tests */
-    bool has_verdict;
+    const char *lack;          /* why it is not ready, although it has started; NULL: it is, or it has not started */
+    enum test_state test;      /* faults spare all tests */
+    bool has_verdict, is_load; /* a test that is the load runs during the faults */
     sim_time ended_at;
     const char *report; /* of a test that has failed; further lines are its last words */
 };

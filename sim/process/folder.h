@@ -11,6 +11,7 @@ void folder_release(const char *path); /* removes the folder if it is empty */
 /* Copies what a folder holds into another, which may exist, except for sockets and pipes. False, with errno: a part is
  * missing. Only on Linux. */
 bool folder_copy(const char *from, const char *to);
+bool folder_copy_entry(const char *from, const char *to); /* the same for a file, a link or a folder */
 
 /* Removes all folders whose paths begin like this absolute one. A signal handler may call it. Only on Linux. */
 void folder_remove_all(const char *beginning);

@@ -36,7 +36,7 @@ static bool copy_file(const char *from, const char *to, const struct stat *statu
     return (copy < 0 || close(copy) == 0) && is_copied;
 }
 
-static bool copy_entry(const char *from, const char *to) {
+bool folder_copy_entry(const char *from, const char *to) {
     char target[PATH_MAX] = "";
     struct stat status;
     if (lstat(from, &status) != 0) {
@@ -59,7 +59,7 @@ bool folder_copy(const char *from, const char *to) {
     for (int i = 0; i < count; i++) {
         const char *name = entries[i]->d_name;
         char *source = memory_format("%s/%s", from, name), *copy = memory_format("%s/%s", to, name);
-        is_copied = is_copied && (strcmp(name, ".") == 0 || strcmp(name, "..") == 0 || copy_entry(source, copy));
+        is_copied = is_copied && (strcmp(name, ".") == 0 || strcmp(name, "..") == 0 || folder_copy_entry(source, copy));
         free(source);
         free(copy);
         free(entries[i]);

@@ -120,6 +120,11 @@ bool folder_copy(const char *from, const char *to) {
     return false;
 }
 
+bool folder_copy_entry(const char *from, const char *to) {
+    (void)from, (void)to;
+    return false;
+}
+
 void cores_keep_crashes(void) {}
 
 void cores_write_all(const struct process *process) {

@@ -12,6 +12,7 @@ run_sources = [
   'pacelc.c',
   'pacelc_json.c',
   'probes.c',
+  'mentions.c',
   'program_log.c',
   'request_work.c',
   'run.c',

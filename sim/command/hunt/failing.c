@@ -3,6 +3,7 @@
 #include "sim/base/memory.h"
 #include "sim/command/base/one_scenario.h"
 #include "sim/command/report/report.h"
+#include "sim/command/run/program_logs.h"
 #include "sim/format/json.h"
 
 #include <stdio.h>
@@ -90,6 +91,16 @@ struct guess_verdict failing_judge(void *context, const struct scenario *variant
                                 : (struct guess_verdict){GUESS_BETTER, "The run holds"};
 }
 
+/* The hunt has printed the first line. The others are a program's last words. */
+static void tell_last_words(const struct run *run) {
+    const struct run_check *check = run_first_failure(run);
+    const char *line =
+        check != NULL && check->result.kind == VIOLATION_EXIT ? strchr(check->result.detail, '\n') : NULL;
+    for (; line != NULL; line = strchr(line + 1, '\n')) {
+        printf("  %.*s\n", (int)strcspn(line + 1, "\n"), line + 1);
+    }
+}
+
 void failing_tell_story(const char *path) {
     struct scenario_options reading = {.models = built_in_models()};
     struct text errors = {0};
@@ -98,7 +109,11 @@ void failing_tell_story(const char *path) {
         struct run_options options = {.keep_probes = true, .stop_at_violation = true};
         struct report_style style = {.colour = wants_colour(stdout)};
         struct run *run = run_execute(scenario, &options);
+        if (scenario_has_programs(scenario)) {
+            tell_last_words(run);
+        }
         report_story(run, &style, stdout);
+        program_logs_explain(run, stdout);
         run_free(run);
     }
     scenario_free(scenario);

@@ -148,6 +148,60 @@ static bool save_unless_saved(const struct saving *saving, const struct hunt_fin
     return save(saving->options, finding, saving->folder, path);
 }
 
+/* ---- Hunts of programs ---- */
+
+/* A run of programs is slow and says more than a model's, so such a seed is worth a look. */
+static void save_doubts(const struct hunt_options *options, const struct hunt_result *result, const char *folder,
+                        FILE *say_to) {
+    enum { MOST_SAVED = 5 };
+    const bool has_programs = options->given != NULL && scenario_has_programs(options->given);
+    for (uint32_t i = 0; has_programs && i < result->doubt_count && i < MOST_SAVED; i++) {
+        struct text errors = {0}, text = {0}, usual = {0}, path = {0};
+        struct scenario *drawn = swarm_draw(options->swarm, result->doubts[i].seed, &errors);
+        text_add(&text, "%s", drawn != NULL ? drawn->resolved : "");
+        text_add(&usual, "%s/inconclusive-%" PRIu64 ".json", folder, result->doubts[i].seed);
+        output_unused_path(usual.bytes, &text, &path);
+        if (drawn != NULL &&
+            output_write(folder, &(struct output_file){strrchr(path.bytes, '/') + 1, text}, 1, &errors)) {
+            fprintf(say_to, "  seed %" PRIu64 " is saved as %s\n", result->doubts[i].seed, path.bytes);
+        } else if (drawn != NULL) {
+            fprintf(stderr, "spacelike hunt: %s", errors.bytes);
+        }
+        scenario_free(drawn);
+        text_free(&errors);
+        text_free(&text);
+        text_free(&usual);
+        text_free(&path);
+    }
+}
+
+/* If the hunt has stopped at this finding, a few more seeds show whether nearly any fault makes the test fail. */
+static bool fails_under_any_fault(const struct hunt_options *options, const struct hunt_result *result,
+                                  const struct hunt_finding *finding) {
+    enum { ENOUGH = 5 };
+    uint64_t runs = result->totals.runs, failures = finding->seeds;
+    for (uint64_t seed = options->seed_first + runs; runs < ENOUGH && runs - failures <= 1 && stop_signal() == 0;
+         seed++) {
+        struct text errors = {0};
+        struct scenario *drawn = swarm_draw(options->swarm, seed, &errors);
+        const struct trial trial = drawn != NULL ? trial_of_scenario(drawn) : (struct trial){0};
+        failures += fingerprint_is_same(&trial.fingerprint, &finding->trial.fingerprint);
+        runs++;
+        scenario_free(drawn);
+        text_free(&errors);
+    }
+    return runs >= ENOUGH && failures * 5 >= runs * 4;
+}
+
+static void doubt_test(const struct hunt_options *options, const struct hunt_result *result,
+                       const struct hunt_finding *finding) {
+    if (finding->trial.is_of_load_test && fails_under_any_fault(options, result, finding)) {
+        printf(
+            "\nThis test fails under nearly any fault. If it is a load generator whose own checks expect no faults,\n"
+            "give it the parameter \"verdict\": false, and judge the result with a test whose \"when\" is \"end\".\n");
+    }
+}
+
 /* ---- Reporting findings ---- */
 
 static enum exit_status report(const struct hunt_options *options, const struct hunt_result *result,
@@ -159,6 +213,7 @@ static enum exit_status report(const struct hunt_options *options, const struct 
     if (!json) {
         hunt_tell(options, result);
     }
+    save_doubts(options, result, saving->folder, json ? stderr : stdout);
     if (!json && options->clean > 0 && result->finding_count == 0) {
         proof_tell(options, result);
     }
@@ -170,6 +225,7 @@ static enum exit_status report(const struct hunt_options *options, const struct 
         paths[i] = path.bytes;
         if (!json) {
             hunt_tell_finding(options, &result->findings[i], path.bytes);
+            doubt_test(options, result, &result->findings[i]);
         }
     }
     if (json) {
@@ -291,6 +347,7 @@ static enum exit_status hunt(const char *operand, const struct arguments *argume
     }
     text_free(&folder);
     free(result->doubts);
+    text_free(&result->assertions.lines);
     free(result);
     stop_as(stopped);
     return status;

@@ -111,6 +111,15 @@ void hunt_tell_json(const struct hunt_options *options, const struct hunt_result
     }
     add_goals(options, result, true, &json);
     add_goals(options, result, false, &json);
+    if (result->assertions.lines.length > 0) {
+        struct text name = {0};
+        json_begin_array(&json, "unreached_assertions");
+        for (size_t at = 0; assertion_tally_next_missed(&result->assertions, &at, &name);) {
+            json_put_string(&json, NULL, name.bytes);
+        }
+        json_end(&json);
+        text_free(&name);
+    }
     unjudged_json(options, result, "not_judged", &json);
     hunt_coverage_json(&result->reached, "reached", &json);
     add_host(totals->wall_s, &json);
@@ -200,6 +209,11 @@ void hunt_tell(const struct hunt_options *options, const struct hunt_result *res
     print_totals(result);
     print_doubts(result);
     print_goals(options, result);
+    struct text name = {0};
+    for (size_t at = 0; assertion_tally_next_missed(&result->assertions, &at, &name);) {
+        printf("  no run reached the assertion \"%s\"\n", name.bytes);
+    }
+    text_free(&name);
     if (result->totals.failed == 0) {
         print_reached(options, result);
     }

@@ -13,6 +13,7 @@ struct unjudged {
     struct text name;
     const char *options[2];
     size_t option_count;
+    bool was_asked; /* the runs had the check, but gave it no verdict */
 };
 
 /* The hunt reports on its goals, whether it could judge them or not. */
@@ -24,6 +25,19 @@ static bool is_goal(const struct hunt_options *options, const struct hunt_result
         is_found = words.length > 0 && strcmp(words.bytes, name) == 0;
         text_free(&words);
     }
+    return is_found;
+}
+
+static bool is_drawn(const struct hunt_options *options, const char *check) {
+    struct text errors = {0};
+    struct scenario *drawn = swarm_draw(options->swarm, options->seed_first, &errors);
+    bool is_found = false;
+    for (uint32_t i = 0; drawn != NULL && i < drawn->expectation_count; i++) {
+        is_found = is_found ||
+                   (drawn->expectations[i].kind == EXPECT_CHECK && strcmp(drawn->expectations[i].subject, check) == 0);
+    }
+    scenario_free(drawn);
+    text_free(&errors);
     return is_found;
 }
 
@@ -42,10 +56,11 @@ static size_t find(const struct hunt_options *options, const struct hunt_result 
             text_free(&one.name);
             continue;
         }
-        if (must_hold) {
+        one.was_asked = must_hold && is_drawn(options, expected->subject);
+        if (must_hold && !one.was_asked) {
             one.options[one.option_count++] = "--expect";
             one.options[one.option_count++] = one.name.bytes;
-        } else if (goal_can_take(scenario->resolved, i)) {
+        } else if (!must_hold && goal_can_take(scenario->resolved, i)) {
             one.options[one.option_count++] = "--goals";
         }
         (*list)[count++] = one;
@@ -66,7 +81,8 @@ void unjudged_describe(const struct hunt_options *options, const struct hunt_res
     text_add(out, "%s", count > 0 ? "not judged, although the scenario expects it:\n" : "");
     for (size_t i = 0; i < count; i++) {
         text_add(out, "  %s: %s", list[i].name.bytes,
-                 list[i].option_count > 0
+                 list[i].was_asked ? "no run gave it enough to judge"
+                 : list[i].option_count > 0
                      ? "to judge it, add"
                      : "it depends on the scenario's own faults, times or seeds; spacelike test judges it");
         for (size_t j = 0; j < list[i].option_count; j++) {

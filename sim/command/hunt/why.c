@@ -230,12 +230,16 @@ static enum exit_status find(const struct scenario *scenario, const struct turni
     } else if (status == EXIT_HELD && stopped == 0) {
         printf("%s with seed %" PRIu64 " does not fail, so there is nothing to explain\n", scenario->path,
                scenario->seed);
-    } else if (has_failed && turning->count == 0 && stopped == 0) {
+    } else if (has_failed && turning->count == 0 && stopped == 0 && !turning->is_late) {
         printf("%s\nNo moment can be found, because a crash of a model also ends the search; the message says where it "
                "crashed\n",
                turning->trial.fingerprint.text);
     } else if (turning->count > 0) {
         print_turning(scenario, turning);
+    }
+    if (turning->is_late) {
+        fprintf(arguments->json ? stderr : stdout, "--for ended the search after %u of about %d moments\n",
+                turning->count, TURNING_USUAL_MOMENTS);
     }
     if (stopped != 0) {
         tell_stop(turning);
@@ -259,9 +263,11 @@ static enum exit_status run_why(const struct invocation *line) {
                                         .png = option_text(line, "--png"),
                                         .svg = option_text(line, "--svg"),
                                         .json = option_given(line, "--json")};
-    const struct turning_options options = {.futures = (uint32_t)option_number(line, "--futures"),
-                                            .jobs = options_jobs(line),
-                                            .progress = is_terminal(stderr) ? progress_show_futures : NULL};
+    const struct turning_options options = {
+        .futures = option_given(line, "--futures") ? (uint32_t)option_number(line, "--futures") : 0,
+        .seconds = (double)option_duration(line, "--for") / 1e9,
+        .jobs = options_jobs(line),
+        .progress = is_terminal(stderr) ? progress_show_futures : NULL};
     struct scenario *scenario = failing_read(line);
     if (scenario == NULL) {
         return EXIT_INPUT;
@@ -275,7 +281,7 @@ static enum exit_status run_why(const struct invocation *line) {
 
 static const struct option_row rows[] = {
     {.name = "--settings",
-     .excludes = "--futures --png --svg",
+     .excludes = "--futures --for --png --svg",
      .help = "find the timeout or retry setting that causes the failure, and a cure"},
     {ROW_SEED},
     {ROW_SET},
@@ -286,6 +292,8 @@ static const struct option_row rows[] = {
      .most = 10000,
      .usual = "24",
      .help = "branches from each moment: more of them reveal smaller differences"},
+    {ROW_FOR, .least = 1, .otherwise = "none",
+     .help = "time limit; the search then tries fewer branches, and gives its best answer"},
     {ROW_JOBS},
     {ROW_JSON},
     {ROW_FILE("--png", PATH_RESULT), .help = "also draw a picture"},

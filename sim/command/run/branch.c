@@ -5,6 +5,7 @@
 #include "sim/command/base/one_scenario.h"
 #include "sim/command/report/branch_show.h"
 #include "sim/command/report/state.h"
+#include "sim/command/run/program_files.h"
 #include "sim/run/branch.h"
 #include "sim/run/crash.h"
 #include "sim/run/summary.h"
@@ -167,6 +168,9 @@ static enum exit_status run_at(const struct branching *branching, const struct s
     } else {
         progress_clear();
         show_state(branching, run);
+        status = branching->out != NULL
+                     ? program_files_write(run, branching->out, true, branching->json ? stderr : stdout)
+                     : status;
     }
     run_free(run);
     return status;
@@ -182,6 +186,10 @@ enum exit_status branch_run(const struct branching *branching) {
     }
     struct scenario *base = single_read_only_one(branching->path, &branching->reading);
     bool is_good = base != NULL && is_in_run(branching, base);
+    if (is_good && branching->out != NULL && (branching->branch_count > 0 || !scenario_has_programs(base))) {
+        usage_error(branching->command, "--at takes --out only for a scenario with programs, and without --branch");
+        is_good = false;
+    }
     for (uint32_t i = 0; i < branching->branch_count && is_good; i++) {
         scenarios[i + 1] = read_branch(branching, branching->branches[i], at);
         is_good = scenarios[i + 1] != NULL;

@@ -13,6 +13,7 @@ struct branching {
     const char *at_text;         /* as it was typed */
     const char *const *branches; /* changes of each branch: "network.loss=0.1; faults=[...]" */
     uint32_t branch_count;
+    const char *out; /* the folder for the files and cores of programs; NULL: none */
     bool json;
 };
 

@@ -1,13 +1,17 @@
 #include "sim/command/run/program_logs.h"
 
 #include "sim/format/output.h"
+#include "sim/process/commands.h"
+#include "sim/process/input_log.h"
+#include "sim/run/mentions.h"
 #include "sim/run/program_log.h"
 
-static sim_time first_violation(const struct run *run) {
-    sim_time first = SIM_NEVER;
+/* NULL: none. */
+static const struct check_result *first_violation(const struct run *run) {
+    const struct check_result *first = NULL;
     for (uint32_t i = 0; i < run->check_count; i++) {
         const struct check_result *result = &run->checks[i].result;
-        first = result->verdict == VERDICT_VIOLATED && result->at < first ? result->at : first;
+        first = result->verdict == VERDICT_VIOLATED && (first == NULL || result->at < first->at) ? result : first;
     }
     return first;
 }
@@ -27,6 +31,62 @@ static void print_before(struct outside_log log, sim_time violation, FILE *out) 
     text_free(&lines);
 }
 
+static void print_mentions(struct outside_log log, const struct check_result *violation, FILE *out) {
+    if (violation->event_count == 0 || violation->events[0].is_client) {
+        return;
+    }
+    const struct mentions found = mentions_find(log, violation->events[0].who, violation->at);
+    struct text said = {0};
+    for (uint32_t i = 0; i < found.word_count; i++) {
+        text_add(&said, "%s%s", i == 0 ? "" : " or ", found.words[i]);
+    }
+    text_add(&said, "\n");
+    for (uint32_t i = 0; i < found.line_count; i++) {
+        text_add(&said, "  ");
+        program_log_add_line(&said, &log.lines[found.lines[i]], LINE_BYTES);
+    }
+    if (found.line_count > 0) {
+        fprintf(out, "\nThe lines of all logs that mention %s", said.bytes);
+    }
+    text_free(&said);
+}
+
+static const struct process *process_of(const struct run *run, node_id node) {
+    const struct life *life = node < run->scenario->node_count ? outside_life(run->cluster, node) : NULL;
+    return life != NULL ? life_process(life) : NULL;
+}
+
+static bool knows(const struct process *process, uint64_t connection) {
+    struct wire ends;
+    for (size_t i = 0; process != NULL && process_connection(process, i, &ends); i++) {
+        if (ends.connection == connection) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A program that only reads from such a connection waits for ever. */
+static void print_half_open(const struct run *run, FILE *out) {
+    uint32_t count = 0;
+    for (node_id node = 0; node < run->scenario->node_count; node++) {
+        const struct process *process = process_of(run, node);
+        struct wire ends;
+        for (size_t i = 0; process != NULL && process_connection(process, i, &ends); i++) {
+            const node_id peer = ends.to - WIRE_FIRST_ADDRESS;
+            if (!ends.is_last && !knows(process_of(run, peer), ends.connection) && count++ < LINES) {
+                fprintf(out, "%s  %s, port %u, is connected to port %u of %s\n",
+                        count == 1 ? "\nHalf-open connections at the end: the other side has forgotten them\n" : "",
+                        cluster_name(run->cluster, node), ends.from_port, ends.to_port,
+                        cluster_name(run->cluster, peer));
+            }
+        }
+    }
+    if (count > LINES) {
+        fprintf(out, "  and %u more\n", count - LINES);
+    }
+}
+
 /* The last ones are the most likely causes. */
 static void print_refusals(struct outside_log refusals, FILE *out) {
     struct text lines = {0};
@@ -42,15 +102,30 @@ static void print_refusals(struct outside_log refusals, FILE *out) {
     text_free(&lines);
 }
 
-enum exit_status program_logs_show(const struct run *run, const char *path, FILE *out) {
-    struct outside_log log = outside_log(run->cluster);
-    sim_time violation = first_violation(run);
-    struct text whole = {0}, error = {0};
-    if (out != NULL && violation != SIM_NEVER) {
-        print_before(log, violation >= 0 ? violation : run->ended, out);
+void program_logs_explain(const struct run *run, FILE *out) {
+    const struct check_result *violation = first_violation(run);
+    if (violation != NULL) {
+        print_mentions(outside_log(run->cluster), violation, out);
     }
-    if (out != NULL && (violation != SIM_NEVER || run->verdict != VERDICT_HOLDS)) {
+    if (violation != NULL || run->verdict != VERDICT_HOLDS) {
+        print_half_open(run, out);
         print_refusals(outside_refusals(run->cluster), out);
+    }
+}
+
+enum exit_status program_logs_show(const struct run *run, const char *path, FILE *out) {
+    const struct outside_log log = outside_log(run->cluster);
+    const struct check_result *violation = first_violation(run);
+    struct text whole = {0}, error = {0};
+    if (out != NULL && commands_replaced_words()[0] != '\0') {
+        fprintf(out, "paths:  in the commands, these name your files, and became absolute: %s\n",
+                commands_replaced_words());
+    }
+    if (out != NULL && violation != NULL) {
+        print_before(log, violation->at >= 0 ? violation->at : run->ended, out);
+    }
+    if (out != NULL) {
+        program_logs_explain(run, out);
     }
     for (uint32_t i = 0; path != NULL && i < log.count; i++) {
         program_log_add_line(&whole, &log.lines[i], SIZE_MAX);

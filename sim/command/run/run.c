@@ -14,12 +14,14 @@
 #include "sim/command/report/traces.h"
 #include "sim/command/run/branch.h"
 #include "sim/command/run/operators.h"
+#include "sim/command/run/program_files.h"
 #include "sim/command/run/program_logs.h"
 #include "sim/export/faults/staging.h"
 #include "sim/format/output.h"
 #include "sim/host/stop.h"
 #include "sim/machine/outside.h"
 #include "sim/process/commands.h"
+#include "sim/process/core.h"
 #include "sim/process/determinism.h"
 #include "sim/run/crash.h"
 #include "sim/run/summary.h"
@@ -212,6 +214,9 @@ static enum exit_status show(struct run *run, const struct run *unchanged, const
     if (arguments->report != NULL) {
         status = exit_worse(status, write_page(run, arguments, replay.bytes, wall_s, say_to));
     }
+    if (arguments->out != NULL && status != EXIT_INPUT) {
+        status = exit_worse(status, program_files_write(run, arguments->out, false, say_to));
+    }
     status = exit_worse(status, program_logs_show(run, arguments->program_log, say_to == stdout ? stdout : NULL));
     fprintf(stderr, "%s", program_take_notes());
     text_free(&replay);
@@ -357,6 +362,9 @@ static enum exit_status run_run(const struct invocation *line) {
                                         .metrics = option_list(line, "--metric").items,
                                         .tie_salt = option_number(line, "--tie-salt"),
                                         .linear_steps = option_number(line, "--checker-steps")};
+    if (arguments.out != NULL) {
+        cores_keep_crashes();
+    }
     if (option_given(line, "--at")) {
         const struct branching branching = {.command = line->command,
                                             .path = line->operands[0],
@@ -366,6 +374,7 @@ static enum exit_status run_run(const struct invocation *line) {
                                             .at_text = option_text(line, "--at"),
                                             .branches = option_list(line, "--branch").items,
                                             .branch_count = option_list(line, "--branch").count,
+                                            .out = arguments.out,
                                             .json = arguments.json};
         return branch_run(&branching);
     }
@@ -388,7 +397,7 @@ static const struct option_row rows[] = {
     {ROW_JSON_FOR("print the summary as JSON instead of the report")},
     {ROW_OUT_FOLDER, .heading = "Files",
      .help = "write summary.json, ops.csv and series.csv there; for workloads of kinds append and rows also "
-             "transactions.edn"},
+             "transactions.edn; for programs also their log, packets, files and cores"},
     {ROW_REPORT, .help = "write a page with pictures, tables and the story of each violation"},
     {ROW_PLAYER},
     {ROW_FILE("--metrics", PATH_RESULT), .help = "write what a monitoring system would scrape, as OpenMetrics text"},
@@ -451,8 +460,9 @@ static const struct option_row rows[] = {
      .type = OPTION_DURATION,
      .value = "TIME",
      .heading = "What if?",
-     .allows = "--seed --set --branch --tie-salt --checker-steps --json",
-     .help = "stop there, and show the state of every node and the messages in flight"},
+     .allows = "--seed --set --branch --tie-salt --checker-steps --json --program --out",
+     .help = "stop there, and show the state of every node and the messages in flight; with --out, each of your "
+             "programs leaves a core"},
     {.name = "--branch",
      .type = OPTION_TEXT,
      .value = "CHANGES",

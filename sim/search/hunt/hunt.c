@@ -74,7 +74,13 @@ static int run_batch(void *context, uint64_t task, struct worker_parts *parts) {
         memset(&report, 0, sizeof report);
         report.seed = seed;
         try_seed(hunt->options->swarm, &report);
-        worker_part(parts, (const char *)&report, sizeof report);
+        struct text part = {0}; /* the report, and then its assertions */
+        text_add_bytes(&part, (const char *)&report, sizeof report);
+        if (assertion_tally_kept()->length > 0) {
+            text_add_bytes(&part, assertion_tally_kept()->bytes, assertion_tally_kept()->length);
+        }
+        worker_part(parts, part.bytes, part.length);
+        text_free(&part);
         has_failed = report.trial.fingerprint.text[0] != '\0' && !hunt->options->finds_all;
         if (seed == UINT64_MAX) {
             break;
@@ -183,7 +189,8 @@ static void record_seed(struct hunt *hunt, const struct seed_report *report) {
 static bool part_done(void *context, uint64_t task, const char *bytes, size_t length) {
     struct hunt *hunt = context;
     struct seed_report report;
-    if (length == sizeof report) {
+    if (length >= sizeof report) {
+        assertion_tally_add(&hunt->result->assertions, bytes + sizeof report, length - sizeof report);
         memcpy(&report, bytes, sizeof report);
         hunt->batches[task].next = report.seed + 1;
         hunt->batches[task].heard = wall_seconds();
@@ -369,6 +376,12 @@ uint64_t hunt_clean(const struct hunt_result *result) {
 }
 
 bool hunt_has_open_goal(const struct hunt_result *result) {
+    struct text name = {0};
+    const bool misses_assertion = assertion_tally_next_missed(&result->assertions, &(size_t){0}, &name);
+    text_free(&name);
+    if (misses_assertion) {
+        return true;
+    }
     uint32_t judged = 0;
     while (judged < result->goal_count && result->goals[judged].runs > 0) {
         judged++;

@@ -8,6 +8,7 @@
 
 #include "sim/search/hunt/coverage.h"
 #include "sim/search/hunt/swarm.h"
+#include "sim/search/trial/assertion_tally.h"
 #include "sim/search/trial/trial.h"
 
 struct hunt_finding {
@@ -68,6 +69,7 @@ struct hunt_result {
     uint64_t next_seed;        /* if the hunt was interrupted (stop.h): all seeds before this one are done */
     struct hunt_doubt *doubts; /* ordered by seed; free() them */
     uint32_t doubt_count;
+    struct assertion_tally assertions; /* text_free() its lines; only programs have any */
 };
 
 void hunt_run(const struct hunt_options *options, struct hunt_result *result);
@@ -79,7 +81,8 @@ const char *hunt_lack(const struct hunt_result *result);
 /* Number of runs that did not fail and in which everything was judged. Confidence in untried seeds rests on these. */
 uint64_t hunt_clean(const struct hunt_result *result);
 
-bool hunt_has_open_goal(const struct hunt_result *result); /* a goal that no run could judge or reach */
+bool hunt_has_open_goal(
+    const struct hunt_result *result); /* a goal that no run could judge or reach, or such an assertion */
 
 /* Adds a goal to `words`, as it is written in reports. */
 void hunt_goal_words(const struct hunt_options *options, const struct hunt_result *result, uint32_t goal,

@@ -179,15 +179,15 @@ static size_t count_strikes(const struct system_config *system) {
     return system->nodes > 1 ? sizeof strikes / sizeof strikes[0] : ALONE_STRIKES;
 }
 
-/* Every other seed has a power failure of all nodes, or a server that is cut off with clients: these two find most. */
-static const struct strike *main_strike(const struct schedule *schedule) {
+/* Every other round has a power failure of all nodes, or a server that is cut off with clients: these two find most. */
+static const struct strike *main_strike(const struct schedule *schedule, uint64_t round) {
     static const struct strike usual[] = {{FAULT_CRASH, AIM_ALL, false},
                                           {FAULT_PARTITION, AIM_WITH_CLIENT, true},
                                           {FAULT_CRASH, AIM_ALL, false},
                                           {FAULT_PARTITION, AIM_FROM_PEERS, true}};
-    uint64_t turn = schedule->swarm->seed / 2;
-    return schedule->swarm->seed % 2 == 0 ? &strikes[turn % count_strikes(schedule->system)]
-                                          : &usual[schedule->system->nodes > 1 ? turn % 4 : 0];
+    uint64_t turn = round / 2;
+    return round % 2 == 0 ? &strikes[turn % count_strikes(schedule->system)]
+                          : &usual[schedule->system->nodes > 1 ? turn % 4 : 0];
 }
 
 /* Multiplies the load until `end`, so that operations overlap, and a fault strikes while many are in flight. */
@@ -234,9 +234,10 @@ void swarm_draw_server_faults(struct swarm *swarm, const struct scenario *draft)
     json_read_time(json_get(json_get(swarm->root, "workload"), "until"), &end);
     schedule.begin = schedule.begin < draft->duration ? schedule.begin : draft->duration / 3;
     end = end > schedule.begin && end < draft->duration ? end : draft->duration;
-    schedule.span = (end - schedule.begin) / 3 * 2; /* the rest is for recovery */
-    schedule.system = find_servers(&schedule, 0);
-    sim_time start = add_fault(&schedule, main_strike(&schedule), true);
+    schedule.span = (end - schedule.begin) / 3 * 2;          /* the rest is for recovery */
+    const uint64_t systems = real_server_count(swarm->root); /* in each round of seeds, each has its turn */
+    schedule.system = find_servers(&schedule, (swarm->seed - 1) % systems);
+    sim_time start = add_fault(&schedule, main_strike(&schedule, (swarm->seed - 1) / systems + 1), true);
     if (swarm_chance(&schedule.draw, 0.6)) {
         add_rush(&schedule, start);
     }

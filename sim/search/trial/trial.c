@@ -5,8 +5,10 @@
 #include "sim/check/checks.h"
 #include "sim/format/json.h"
 #include "sim/host/workers.h"
+#include "sim/machine/application.h"
 #include "sim/run/crash.h"
 #include "sim/run/words/expectation.h"
+#include "sim/search/trial/assertion_tally.h"
 #include "sim/search/trial/quiet_time.h"
 
 #include <stdio.h>
@@ -87,6 +89,7 @@ static struct trial try_run(const struct scenario *scenario, uint64_t checker_st
                      open->result.detail);
         }
     }
+    assertion_tally_keep(run->cluster);
     trial.goals_judged = goals_judged(run);
     trial.is_judged = has_judged_check(run) || trial.goals_judged != 0;
     trial.reached = states_reached(run->states);
@@ -98,6 +101,8 @@ static struct trial try_run(const struct scenario *scenario, uint64_t checker_st
         trial.failed_at = check->result.at;
         trial.may_mend = quiet_time_may_mend(check) && !scenario_has_programs(scenario);
         trial.needs_clients = check_find(check->name)->needs == CHECK_NEEDS_RECOVERY;
+        trial.is_of_load_test = strcmp(check->name, "tests-pass") == 0 && check->result.kind == VIOLATION_EXIT &&
+                                application_member_of(run->cluster, check->result.events[0].who).is_load;
         trial.misses_bound = fingerprint_bound(run) != NULL;
         int first_line = (int)strcspn(check->result.detail, "\n");
         snprintf(trial.detail, sizeof trial.detail, "%.*s", first_line, check->result.detail);

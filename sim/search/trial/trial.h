@@ -20,6 +20,7 @@ struct trial {
     bool is_judged;                 /* some check or expectation found something to judge */
     bool may_mend;                  /* more time may mend the violation (quiet_time.h) */
     bool needs_clients;             /* the violated check judges how clients fare in the end */
+    bool is_of_load_test;           /* a user's test has failed that runs during the faults */
     bool misses_bound;              /* a bound broke too, beside the check */
     bool is_extended;               /* this is the run with quiet time */
     uint64_t goals_judged;          /* bit set of the goals judged or reached; the lowest bit is the last expectation */

@@ -1,6 +1,8 @@
 #include "sim/search/why/turning_point.h"
 
 #include "sim/base/memory.h"
+#include "sim/base/wall_clock.h"
+#include "sim/host/cores.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
 #include "sim/run/branch.h"
@@ -11,7 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { USUAL_FUTURES = 24, FIRST_MOMENTS = 13 };
+enum { USUAL_FUTURES = 24, FIRST_MOMENTS = 13, FEW_FUTURES = 6, FEW_MOMENTS = 8 };
 
 struct search {
     const struct turning_options *options;
@@ -20,6 +22,8 @@ struct search {
     struct snapshot *snapshots[TURNING_MOMENTS]; /* one per moment */
     enum turning_outcome *outcomes;              /* outcomes of each moment's branches */
     uint32_t asked, done; /* index of the moment whose branches are running, and how many of them are done */
+    double ends_at;       /* in real time; 0: never */
+    bool is_hurried;      /* there is no time to spread moments, so the search only halves */
 };
 
 /* ---- Branches ---- */
@@ -58,7 +62,8 @@ static bool count_failure(void *context, const struct worker_result *result) {
     if (search->options->progress != NULL) {
         search->options->progress(search->options->progress_context, search->turning, search->done);
     }
-    return true;
+    search->turning->is_late = search->ends_at > 0 && wall_seconds() > search->ends_at;
+    return !search->turning->is_late;
 }
 
 /* ---- Moments ---- */
@@ -88,6 +93,9 @@ static bool advance(struct run *run, uint64_t events) {
  * the moment, if the process received a request to stop. */
 static bool add_moment(struct search *search, uint32_t index, uint64_t events) {
     struct turning_point *turning = search->turning;
+    if (turning->is_late) {
+        return false;
+    }
     if (index > 0) {
         run_restore(search->run, search->snapshots[index - 1]);
     }
@@ -157,7 +165,7 @@ static struct scenario lasting(const struct scenario *scenario, sim_time duratio
  * need more time, so they start from a longer run, provided that it fails in the same way. */
 static struct scenario with_room(const struct scenario *scenario, const struct trial *trial,
                                  struct workload_config *workloads) {
-    if (trial->failed_at < 0) {
+    if (trial->failed_at < 0 || trial->failed_at > scenario->duration) { /* the user's tests may end after it */
         return *scenario;
     }
     sim_time share = trial->failed_at / 5, room = share > LEAST_ROOM ? share : LEAST_ROOM;
@@ -223,9 +231,23 @@ static void spread(struct search *search, uint64_t events) {
         uint32_t failed = turning->moments[0].failed;
         bool is_certain =
             failed * 10 >= turning->futures * 9 && !tells_apart(turning->futures, failed, turning->futures);
-        steps = is_certain || most == 0 ? 1 : most;
+        steps = is_certain || most == 0 || search->is_hurried ? 1 : most;
     }
     for (uint32_t i = 1; i <= steps && add_moment(search, i, events * i / steps); i++) {
+    }
+}
+
+/* Fewer branches reveal only large differences, but that is better than no answer. Some runs are needed besides them.
+ */
+static void plan_time(struct search *search, double began, double run_s) {
+    const struct turning_options *options = search->options;
+    struct turning_point *turning = search->turning;
+    const double jobs = options->jobs > 0 ? options->jobs : cores_given();
+    search->ends_at = began + options->seconds - 2 * run_s;
+    const double runs = (search->ends_at - wall_seconds()) / (run_s + 1e-6) * jobs;
+    search->is_hurried = runs < (double)TURNING_USUAL_MOMENTS * turning->futures;
+    if (options->futures == 0 && runs < (double)FEW_MOMENTS * turning->futures) {
+        turning->futures = runs > FEW_MOMENTS * FEW_FUTURES ? (uint32_t)(runs / FEW_MOMENTS) : FEW_FUTURES;
     }
 }
 
@@ -236,7 +258,9 @@ void turning_find(const struct scenario *scenario, const struct turning_options 
     turning->before = UINT32_MAX;
     turning->node = NODE_NONE;
     turning->futures = options->futures > 0 ? options->futures : USUAL_FUTURES;
+    const double began = wall_seconds();
     turning->trial = trial_of_scenario(scenario);
+    const double run_s = wall_seconds() - began;
     turning->is_stopped = stop_signal() != 0;
     bool is_crash = fingerprint_is_crash(&turning->trial.fingerprint); /* running it would crash this process */
     if (turning->is_stopped || turning->trial.fingerprint.text[0] == '\0' || is_crash) {
@@ -248,6 +272,9 @@ void turning_find(const struct scenario *scenario, const struct turning_options 
     uint64_t events = events_until(&roomy, &running, failed_at);
     turning->until = roomy.duration;
     struct search search = {.options = options, .turning = turning, .run = run_prepare(&roomy, &running)};
+    if (options->seconds > 0) {
+        plan_time(&search, began, run_s);
+    }
     search.outcomes = memory_new((size_t)TURNING_MOMENTS * turning->futures, sizeof *search.outcomes);
     spread(&search, events);
     if (turning->count > 1) {

@@ -37,6 +37,7 @@ struct turning_point {
     struct trial trial; /* the run itself; without a fingerprint it did not fail, and the other fields are empty */
     uint32_t futures;   /* branches from each moment */
     bool is_stopped;    /* the process was interrupted: only the moments completed by then are included */
+    bool is_late;       /* the same, because its time was over */
     /* The time at which branches end, whatever the run's own duration: a second after the failure, or a fifth of the
      * failure's time if that is more. The margin is needed because, with different delays, the same failure comes a
      * little later. The limit is needed because, if the same danger keeps returning, every branch fails eventually. A
@@ -63,6 +64,7 @@ struct turning_point {
 struct turning_options {
     uint32_t futures; /* 0: 24 */
     uint32_t jobs;    /* processes; 0: one per core */
+    double seconds;   /* of real time, after which the search gives its best answer; 0: no limit */
     /* Called after each branch, with the number of finished branches (`futures`) of the newest moment. The moment is
      * complete when all are finished. NULL: no callback. */
     void (*progress)(void *context, const struct turning_point *turning, uint32_t futures);

@@ -1,0 +1,131 @@
+/* A word counts if it has a digit, as ids do, and if few lines have it. A test's failure usually repeats what matters,
+ * so those that it names most often come first. */
+#include "sim/run/mentions.h"
+
+#include "sim/run/program_log.h"
+
+#include <ctype.h>
+#include <string.h>
+
+enum { MOST_CANDIDATES = 128, FAILURE_LINES = 200 };
+static const sim_time moment = 10 * SIM_MILLISECOND;
+
+struct candidate {
+    char word[MENTION_WORD_BYTES];
+    uint32_t uses; /* in the failure */
+};
+
+static bool is_letter(char it) {
+    return isalnum((unsigned char)it) != 0;
+}
+
+/* Parts of times, dates, addresses, versions and shares are no ids, and neither is the line in "test.py:12". */
+static bool is_part(const char *text, const char *word, const char *end) {
+    const bool continues = word - text >= 2 && strchr(".:", word[-1]) != NULL && is_letter(word[-2]);
+    const bool is_of_date = word - text >= 2 && word[-1] == '-' && isdigit((unsigned char)word[-2]) && end - word <= 2;
+    return continues || is_of_date || *end == '%' ||
+           (*end != '\0' && strchr(".:", *end) != NULL && isdigit((unsigned char)end[1]));
+}
+
+/* Copies the next word from `*at` on; false: there is none. */
+static bool next_word(const char *text, const char **at, char word[MENTION_WORD_BYTES]) {
+    while (**at != '\0') {
+        const char *first = *at;
+        bool has_digit = false;
+        for (; is_letter(**at); ++*at) {
+            has_digit = has_digit || isdigit((unsigned char)**at);
+        }
+        if (has_digit && *at - first < MENTION_WORD_BYTES && !is_part(text, first, *at)) {
+            memcpy(word, first, (size_t)(*at - first));
+            word[*at - first] = '\0';
+            return true;
+        }
+        *at += *at == first;
+    }
+    return false;
+}
+
+static bool has_word(const char *text, const char *wanted) {
+    char word[MENTION_WORD_BYTES];
+    for (const char *at = strstr(text, wanted) != NULL ? text : ""; next_word(text, &at, word);) {
+        if (strcmp(word, wanted) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static uint32_t add_candidates(const char *text, struct candidate *all, uint32_t count) {
+    struct candidate next = {.uses = 0};
+    for (const char *at = text; next_word(text, &at, next.word);) {
+        uint32_t index = 0;
+        while (index < count && strcmp(all[index].word, next.word) != 0) {
+            index++;
+        }
+        if (index == count && count < MOST_CANDIDATES) {
+            all[count++] = next;
+        }
+        if (index < count) {
+            all[index].uses++;
+        }
+    }
+    return count;
+}
+
+static bool is_of_failure(const struct outside_line *line, node_id node, sim_time at) {
+    return line->node == node && line->at >= at - moment;
+}
+
+static uint32_t count_mentions(struct outside_log log, node_id node, sim_time at, const char *word) {
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < log.count && count <= MENTIONS_OF_A_WORD; i++) {
+        count += !is_of_failure(&log.lines[i], node, at) && has_word(log.lines[i].text, word);
+    }
+    return count;
+}
+
+/* A single digit is everywhere, so it counts only if the failure names nothing longer. */
+static uint32_t weight_of(const struct candidate *candidate) {
+    return candidate->uses > 0 && candidate->word[1] != '\0' ? 4 * candidate->uses : candidate->uses > 0;
+}
+
+static void choose_words(struct outside_log log, node_id node, sim_time at, struct mentions *found) {
+    struct candidate all[MOST_CANDIDATES];
+    uint32_t count = 0, least = 1;
+    for (uint32_t i = log.count; i-- > 0 && log.count - i <= FAILURE_LINES;) {
+        if (is_of_failure(&log.lines[i], node, at)) {
+            count = add_candidates(log.lines[i].text, all, count);
+        }
+    }
+    while (count > 0 && found->word_count < MENTION_WORDS) {
+        struct candidate *best = all;
+        for (uint32_t i = 1; i < count; i++) {
+            best = weight_of(&all[i]) > weight_of(best) ? &all[i] : best;
+        }
+        if (weight_of(best) < least) {
+            return;
+        }
+        const uint32_t lines = count_mentions(log, node, at, best->word);
+        if (lines > 0 && lines <= MENTIONS_OF_A_WORD) {
+            memcpy(found->words[found->word_count++], best->word, MENTION_WORD_BYTES);
+            least = weight_of(best);
+        }
+        best->uses = 0;
+    }
+}
+
+struct mentions mentions_find(struct outside_log log, node_id node, sim_time at) {
+    struct mentions found = {.word_count = 0};
+    log.count = program_log_count_until(log, at);
+    choose_words(log, node, at, &found);
+    for (uint32_t i = 0; i < log.count; i++) {
+        bool is_mention = false;
+        for (uint32_t word = 0; word < found.word_count && !is_of_failure(&log.lines[i], node, at); word++) {
+            is_mention = is_mention || has_word(log.lines[i].text, found.words[word]);
+        }
+        if (is_mention) {
+            found.lines[found.line_count++] = i;
+        }
+    }
+    return found;
+}
