@@ -563,6 +563,7 @@ test('models-program_verdicts', find_program('models/program_verdicts'), args: s
 foreach name : ['network', 'sockets', 'disk']
   test('models-server_' + name, find_program('models/server_' + name), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
 endforeach
+test('models-server_application', find_program('models/server_application'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
 test('models-server_linux', find_program('models/server_linux'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
 foreach part : [
   ['python-part', 'strict', 'python test_select test_epoll test_fcntl test_time test_mmap test_os test_posix'],

@@ -81,10 +81,10 @@ static bool take_ready(struct entry *entry, const cJSON *member) {
         return fail_key(entry, member, member, "an object with one of \"port\", \"command\" and \"log\"");
     }
     if (!cJSON_IsNumber(only) || only->valuedouble < 1 || only->valuedouble > UINT16_MAX ||
-        only->valuedouble != only->valueint) {
+        only->valuedouble != (unsigned)only->valuedouble) {
         return fail_key(entry, member, only, "a port from 1 to 65535");
     }
-    entry->settings.ready_port = (unsigned)only->valueint;
+    entry->settings.ready_port = (unsigned)only->valuedouble;
     return true;
 }
 

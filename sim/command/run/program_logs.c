@@ -18,14 +18,24 @@ static const struct check_result *first_violation(const struct run *run) {
 
 enum { LINES = 12, LINE_BYTES = 135 };
 
-static void print_before(struct outside_log log, sim_time violation, FILE *out) {
-    uint32_t end = program_log_count_until(log, violation);
+/* The report has already shown the last words of a program that has ended. */
+static void print_before(const struct run *run, const struct check_result *violation, FILE *out) {
+    const struct outside_log log = outside_log(run->cluster);
+    const node_id ended =
+        violation->kind == VIOLATION_EXIT && violation->event_count > 0 ? violation->events[0].who : NODE_NONE;
+    const uint32_t end = program_log_count_until(log, violation->at >= 0 ? violation->at : run->ended);
+    uint32_t first = end;
     struct text lines = {0};
-    for (uint32_t i = end > LINES ? end - LINES : 0; i < end; i++) {
-        text_add(&lines, "  ");
-        program_log_add_line(&lines, &log.lines[i], LINE_BYTES);
+    for (uint32_t count = 0; first > 0 && count < LINES;) {
+        count += log.lines[--first].node != ended;
     }
-    if (end > 0) {
+    for (uint32_t i = first; i < end; i++) {
+        if (log.lines[i].node != ended) {
+            text_add(&lines, "  ");
+            program_log_add_line(&lines, &log.lines[i], LINE_BYTES);
+        }
+    }
+    if (lines.length > 0) {
         fprintf(out, "\nThe programs' logs before the violation (--program-log FILE writes all)\n%s", lines.bytes);
     }
     text_free(&lines);
@@ -122,7 +132,7 @@ enum exit_status program_logs_show(const struct run *run, const char *path, FILE
                 commands_replaced_words());
     }
     if (out != NULL && violation != NULL) {
-        print_before(log, violation->at >= 0 ? violation->at : run->ended, out);
+        print_before(run, violation, out);
     }
     if (out != NULL) {
         program_logs_explain(run, out);
