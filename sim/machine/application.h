@@ -61,7 +61,7 @@ struct assertion {
     enum assertion_kind kind;
     bool must_be_reached;
     uint64_t reached, failures; /* a "sometimes" is reached if it is true */
-    /* Of the first failure. */
+    /* These describe the first failure. */
     sim_time failed_at;
     node_id node;
     const char *details;

@@ -37,10 +37,10 @@ void machine_make_disk(const char *disk) {
 }
 
 void machine_make(const char *machine) {
+    static const char assertions[] = MACHINE_MEMORY_FOLDER MACHINE_ASSERTIONS_FOLDER;
     char *disk = memory_format("%s" MACHINE_DISK_FOLDER, machine);
-    make_all(machine,
-             (const char *const[]){"", MACHINE_MADE_FOLDER, "/memory", "/memory/tmp", "/memory/shm", "/memory/run",
-                                   "/memory/run/lock", MACHINE_MEMORY_FOLDER MACHINE_ASSERTIONS_FOLDER, NULL});
+    make_all(machine, (const char *const[]){"", MACHINE_MADE_FOLDER, "/memory", "/memory/tmp", "/memory/shm",
+                                            "/memory/run", "/memory/run/lock", assertions, NULL});
     machine_make_disk(disk);
     free(disk);
 }

@@ -76,7 +76,7 @@ static bool knows(const struct process *process, uint64_t connection) {
     return false;
 }
 
-/* A program that only reads from such a connection waits for ever. */
+/* A program that only reads from such a connection waits forever. */
 static void print_half_open(const struct run *run, FILE *out) {
     uint32_t count = 0;
     for (node_id node = 0; node < run->scenario->node_count; node++) {
