@@ -138,6 +138,9 @@ static void print_day(const struct scenario *scenario, const struct gameday *day
     }
     printf("\n");
     print_end(scenario, day, seeds);
+    if (gameday_first_broken(day) == NULL && has_tried(day)) {
+        report_all_clear_guesses(scenario);
+    }
     report_advice(scenario, stdout);
 }
 

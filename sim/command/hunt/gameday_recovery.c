@@ -93,6 +93,7 @@ static void print_recovery(const struct scenario *scenario, const struct recover
                    "explain "
                    "retries\n");
         }
+        report_all_clear_guesses(scenario);
     }
     text_free(&words);
 }

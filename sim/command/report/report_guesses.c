@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MOST_NAMED = 4 };
+enum { MOST_NAMED = 4, MOST_LISTED = 40 };
 
 /* ---- Sentences ---- */
 
@@ -109,17 +109,40 @@ void report_guesses(const struct scenario *scenario, FILE *to) {
     text_free(&words);
 }
 
+/* "20, from 2 to 200: no request was seen waiting" */
+static void add_range(const struct setting_guess *guess, struct text *out) {
+    char value[32], low[32], high[32];
+    text_add(out, "%s, from %s to %s%s%s", guess_write_value(guess, guess->value, value),
+             guess_write_value(guess, guess->low, low), guess_write_value(guess, guess->high, high),
+             guess->why != NULL ? ": " : "", guess->why != NULL ? guess->why : "");
+}
+
+void report_all_clear_guesses(const struct scenario *scenario) {
+    if (scenario->guess_count > 0) {
+        printf("\nThat rests on %s:\n", scenario->guess_count == 1 ? "this guess" : "these guesses");
+    }
+    for (uint32_t i = 0; i < scenario->guess_count && i < MOST_LISTED; i++) {
+        struct text words = {0};
+        text_add(&words, "%s is ", scenario->guesses[i].setting);
+        add_range(&scenario->guesses[i], &words);
+        printf("  ");
+        report_wrapped(stdout, words.bytes, 2, 4);
+        text_free(&words);
+    }
+    if (scenario->guess_count > MOST_LISTED) {
+        printf("  and %u more, under \"guesses\" in the scenario\n", scenario->guess_count - MOST_LISTED);
+    }
+}
+
 static void print_finding(const struct scenario *scenario, const struct guess_finding *finding,
                           const struct invocation *line) {
     const struct setting_guess *guess = &scenario->guesses[finding->first];
     struct text words = {0};
-    char value[32], low[32], high[32];
     add_sentence(scenario, finding, &words);
     print_indented(stdout, 2, &words);
     if (finding->count == 1) {
-        text_add(&words, "The scenario guesses %s, from %s to %s%s%s", guess_write_value(guess, guess->value, value),
-                 guess_write_value(guess, guess->low, low), guess_write_value(guess, guess->high, high),
-                 guess->why != NULL ? ": " : "", guess->why != NULL ? guess->why : "");
+        text_add(&words, "The scenario guesses ");
+        add_range(guess, &words);
         print_indented(stdout, 4, &words);
     }
     if (finding->count <= MOST_NAMED) {

@@ -17,4 +17,7 @@ void report_guess_search(const struct scenario *scenario, const struct guess_sea
 void report_guess_search_json(const struct scenario *scenario, const struct guess_search *search,
                               struct json_writer *json);
 
+/* Follows a verdict that nothing breaks the system: lists the guesses with their values and ranges. */
+void report_all_clear_guesses(const struct scenario *scenario);
+
 #endif

@@ -66,6 +66,13 @@ char *draft_new_system_name(const struct draft *draft, const char *name) {
     return new_name(draft, DRAFT_NONE, is_system_or_load, name);
 }
 
+bool draft_is_ascii(const char *name) {
+    while (*name != '\0' && (unsigned char)*name <= '~') {
+        name++;
+    }
+    return *name == '\0';
+}
+
 /* ---- Elements ---- */
 
 struct draft_system *draft_add_system(struct draft *draft, const char *name, const char *service) {
@@ -73,6 +80,9 @@ struct draft_system *draft_add_system(struct draft *draft, const char *name, con
     draft->systems = memory_grow(draft->systems, draft->system_count, sizeof *draft->systems);
     draft->systems[draft->system_count] =
         (struct draft_system){.name = own, .service = memory_text(service), .nodes = 1, .cores = 1};
+    if (!draft_is_ascii(name)) {
+        text_add(&draft->systems[draft->system_count].about, "Its real name is \"%s\".\n", name);
+    }
     return &draft->systems[draft->system_count++];
 }
 
@@ -81,6 +91,9 @@ uint32_t draft_add_endpoint(struct draft *draft, uint32_t system, const char *na
     draft->endpoints = memory_grow(draft->endpoints, draft->endpoint_count, sizeof *draft->endpoints);
     draft->endpoints[draft->endpoint_count] =
         (struct draft_endpoint){.name = own, .system = system, .topic = DRAFT_NONE, .whole = draft->endpoint_count};
+    if (!draft_is_ascii(name)) {
+        draft->endpoints[draft->endpoint_count].original = memory_text(name);
+    }
     return draft->endpoint_count++;
 }
 
@@ -145,6 +158,7 @@ static void free_use(struct draft_use *use) {
     free(use->pauses.items);
     free(use->attempts_guess.why);
     free(use->deadline_guess.why);
+    free(use->pool_guess.why);
 }
 
 static void free_system(struct draft_system *system) {
@@ -183,6 +197,7 @@ void draft_free(struct draft *draft) {
         }
         free(draft->endpoints[i].paths);
         free(draft->endpoints[i].name);
+        free(draft->endpoints[i].original);
     }
     for (uint32_t i = 0; i < draft->load_count; i++) {
         free_use(&draft->loads[i].use);

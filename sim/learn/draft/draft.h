@@ -24,6 +24,8 @@ struct draft_call {
     uint32_t least, most;  /* number of calls */
     uint32_t at_once;      /* 0: all */
     bool is_background;    /* these calls are the last of their path */
+    bool takes_connection; /* from the pool */
+    bool keeps_connection; /* it uses the connection of an earlier call */
     double fatal;          /* share of its failures that fail the caller */
     struct durations idle; /* in a round: the time before each call */
 };
@@ -42,6 +44,7 @@ struct draft_path {
 /* An endpoint, a topic of a broker, or the consumer of a topic. */
 struct draft_endpoint {
     char *name;
+    char *original; /* the name in the traces, if it has letters that a name cannot have; else NULL */
     uint32_t system;
     uint32_t topic; /* the endpoint that it consumes, or DRAFT_NONE */
     uint32_t whole; /* itself, or the endpoint for whose slow or failing requests it stands */
@@ -67,7 +70,8 @@ struct draft_use {
     uint32_t attempts;            /* 0 or 1: no retries */
     struct durations pauses;      /* before a first retry; empty: Envoy's backoff */
     double multiplier;
-    struct draft_guess attempts_guess, deadline_guess;
+    bool keeps_deadline; /* the caller's deadline does not travel with the call */
+    struct draft_guess attempts_guess, deadline_guess, pool_guess;
 };
 
 enum draft_model { MODEL_SERVICE, MODEL_BALANCER, MODEL_BROKER };
@@ -80,10 +84,11 @@ struct draft_system {
     const char *policy;             /* of a balancer */
     uint32_t nodes, cores, threads; /* threads 0: no limit */
     struct draft_guess cores_guess, threads_guess;
-    bool has_queue;    /* the traces show requests that wait for its threads or cores */
-    double busy;       /* mean number of its threads or cores in use, on all nodes together */
-    uint32_t overlap;  /* most requests that worked at a time on one node */
-    struct text about; /* sentences for its comment, one on each line */
+    bool has_failing_consumer; /* of a broker */
+    bool has_queue;            /* the traces show requests that wait for its threads or cores */
+    double busy;               /* mean number of its threads or cores in use, on all nodes together */
+    uint32_t overlap;          /* most requests that worked at a time on one node */
+    struct text about;         /* sentences for its comment, one on each line */
     struct draft_use *uses;
     uint32_t use_count;
     struct text probes; /* parameters of a balancer, each followed by a comma */
@@ -130,6 +135,7 @@ struct draft_system *draft_add_system(struct draft *draft, const char *name, con
 uint32_t draft_add_endpoint(struct draft *draft, uint32_t system, const char *name);
 struct draft_load *draft_add_load(struct draft *draft, const char *client, uint32_t target);
 char *draft_new_system_name(const struct draft *draft, const char *name); /* free() it */
+bool draft_is_ascii(const char *name);
 
 struct draft_path *draft_add_path(struct draft_endpoint *endpoint);
 struct draft_call *draft_add_call(struct draft_path *path, uint32_t endpoint);

@@ -22,7 +22,7 @@ static void add_printable(struct text *out, const char *bytes, size_t length) {
     }
 }
 
-static void write_comment(struct text *out, int indent, const char *lines) {
+void write_comment(struct text *out, int indent, const char *lines) {
     const char *hanging = "";
     for (const char *at = lines; at != NULL && *at != '\0';) {
         size_t length = describe_line_bytes(at, COMMENT_COLUMNS - (size_t)indent - strlen("// ") - strlen(hanging));
@@ -126,6 +126,9 @@ static void write_policy(const struct draft *draft, struct draft_use *use, struc
     if (use->deadline > 0) {
         write_duration(out, ", \"deadline\": ", use->deadline);
     }
+    if (use->keeps_deadline) {
+        text_add(out, ", \"pass_deadline\": false");
+    }
     if (use->route != NULL) {
         text_add(out, ", \"route\": \"%s\"", use->route);
     }
@@ -199,7 +202,9 @@ static void write_system(struct draft *draft, uint32_t index, struct text *out) 
                  "      \"params\": {\"policy\": \"%s\",%s},\n",
                  system->nodes, draft->systems[system->uses[0].system].name, system->policy, probes);
     } else if (system->model == MODEL_BROKER) {
-        text_add(out, "      \"model\": \"pubsub\", \"params\": {\"mirrors\": \"none\", \"confirm\": \"received\"},\n");
+        text_add(out,
+                 "      \"model\": \"pubsub\", \"params\": {\"mirrors\": \"none\", \"confirm\": \"received\"%s},\n",
+                 system->has_failing_consumer ? ", \"max_deliveries\": 1" : "");
     } else {
         write_service(draft, index, out);
     }
@@ -295,6 +300,7 @@ static void write_guess(const struct draft_guess *guess, const char *owner, cons
 /* Takes over `owner`. */
 static void write_guesses_of_use(const struct draft_use *use, char *owner, struct text *out) {
     write_guess(&use->attempts_guess, owner, "retries.attempts", out);
+    write_guess(&use->pool_guess, owner, "pool", out);
     write_guess(&use->deadline_guess, owner, "deadline", out);
     free(owner);
 }

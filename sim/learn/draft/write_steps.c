@@ -1,6 +1,10 @@
 /* Writes paths as the steps of services (docs/reference/services.md). Each step is followed by a comma. */
 #include "sim/learn/draft/write_steps.h"
 
+#include "sim/base/memory.h"
+
+#include <stdlib.h>
+
 enum { PATH_INDENT = 10, STEP_INDENT = 2 };
 
 struct writing {
@@ -88,6 +92,49 @@ static void write_rounds(const struct writing *writing, int indent, uint32_t fro
     }
 }
 
+static uint32_t system_of(const struct writing *writing, uint32_t call) {
+    return writing->draft->endpoints[writing->path->calls[call].endpoint].system;
+}
+
+/* The end of the rounds that use the connection which call `first` takes; `first` if no later call uses it. */
+static uint32_t end_of_hold(const struct writing *writing, uint32_t first, uint32_t until) {
+    const struct draft_call *calls = writing->path->calls;
+    uint32_t end = first;
+    if (!calls[first].takes_connection || calls[first].join != JOIN_NEXT_ROUND) {
+        return first;
+    }
+    for (uint32_t i = first; i < until; i++) {
+        if (system_of(writing, i) != system_of(writing, first)) {
+            continue;
+        }
+        if (i > first && calls[i].takes_connection) {
+            break;
+        }
+        end = calls[i].keeps_connection ? i + 1 : end;
+    }
+    while (end > first && end < until && calls[end].join != JOIN_NEXT_ROUND) {
+        end++;
+    }
+    return end;
+}
+
+/* Like write_rounds, but calls that share a connection go into a `hold`. */
+static void write_holds(const struct writing *writing, int indent, uint32_t until) {
+    uint32_t written = 0;
+    for (uint32_t i = 0; i < until; i++) {
+        uint32_t end = i >= written ? end_of_hold(writing, i, until) : i;
+        if (end > i) {
+            write_rounds(writing, indent, written, i);
+            text_add(writing->out, "%*s{\"hold\": \"%s\", \"do\": [\n", indent, "",
+                     writing->draft->systems[system_of(writing, i)].name);
+            write_rounds(writing, indent + STEP_INDENT, i, end);
+            text_add(writing->out, "%*s]},\n", indent, "");
+            written = end;
+        }
+    }
+    write_rounds(writing, indent, written, until);
+}
+
 static void write_path(const struct writing *writing, int indent) {
     struct draft_path *path = writing->path;
     uint32_t awaited = 0;
@@ -99,7 +146,7 @@ static void write_path(const struct writing *writing, int indent) {
     }
     write_time(writing, indent, "compute", &path->work);
     write_time(writing, indent, "wait", &path->waits);
-    write_rounds(writing, indent, 0, awaited);
+    write_holds(writing, indent, awaited);
     if (awaited < path->call_count || takes_time(&path->afterwards)) {
         text_add(writing->out, "%*s{\"background\": [\n", indent, "");
         write_time(writing, indent + STEP_INDENT, "compute", &path->afterwards);
@@ -148,6 +195,11 @@ static void write_group(struct draft *draft, uint32_t system, bool are_consumers
         }
         if (count++ == 0) {
             text_add(out, "      \"%s\": {\n", are_consumers ? "consumes" : "endpoints");
+        }
+        if (endpoint->original != NULL) {
+            char *comment = memory_format("Its real name is \"%s\".", endpoint->original);
+            write_comment(out, PATH_INDENT - STEP_INDENT, comment);
+            free(comment);
         }
         if (are_consumers) {
             const struct draft_endpoint *topic = &draft->endpoints[endpoint->topic];

@@ -4,6 +4,9 @@
 
 #include "sim/learn/draft/draft.h"
 
+/* Writes each line as a comment, wrapped. `lines` may be NULL. */
+void write_comment(struct text *out, int indent, const char *lines);
+
 /* Sorts at least one duration, and writes their distribution. */
 void write_distribution(const struct draft *draft, struct durations *durations, struct text *out);
 

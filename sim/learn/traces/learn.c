@@ -2,7 +2,9 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
+#include "sim/design/design.h"
 #include "sim/learn/traces/compare.h"
+#include "sim/learn/traces/queues.h"
 #include "sim/learn/traces/recordings.h"
 
 #include <inttypes.h>
@@ -19,6 +21,7 @@ static const struct detail {
 struct traces {
     const struct seen_spans *spans;
     struct recordings recordings;
+    uint32_t jobs; /* spans that were added for the jobs of queues */
     struct visits visits;
     bool has_own;
 };
@@ -29,6 +32,17 @@ static void note_count(struct text *out, uint64_t count, const char *what) {
     if (count > 0) {
         text_add(out, "%s: %" PRIu64 ".\n", what, count);
     }
+}
+
+static void note_renamed(const struct draft *draft, struct text *out) {
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < draft->system_count; i++) {
+        count += !draft_is_ascii(draft->systems[i].service);
+    }
+    for (uint32_t i = 0; i < draft->endpoint_count; i++) {
+        count += draft->endpoints[i].original != NULL;
+    }
+    note_count(out, count, "Names with letters outside ASCII, which the scenario keeps in comments");
 }
 
 /* How unclear spans were read; a sentence on each line. */
@@ -46,6 +60,7 @@ static void write_notes(const struct traces *traces, const struct learning *lear
     note_count(out, visits->orphans, "Spans whose parent is not in the files, which count as requests from outside");
     note_count(out, visits->request_count - learning->requests,
                "Requests of clients for which no service has a span, which are left out");
+    note_count(out, traces->jobs, "Jobs in Redis, which are matched with their worker's calls by order alone");
     note_count(out, visits->inner,
                "Calls of a service that was waiting for the same request, which go to \"...-inner\"");
     note_count(out, visits->answers,
@@ -53,6 +68,7 @@ static void write_notes(const struct traces *traces, const struct learning *lear
     note_count(out, visits->unawaited,
                "Spans that end after their caller, which count as background work unless the clocks differ");
     note_count(out, visits->hidden, "Waits for a core behind rare work without a span, which count as fixed times");
+    note_renamed(&learning->draft, out);
     if (learning->requests == 1) {
         text_add(out, "One request shows no rate; 1/s is assumed.\n");
     }
@@ -60,9 +76,9 @@ static void write_notes(const struct traces *traces, const struct learning *lear
 
 static void write_preface(const struct traces *traces, struct learning *learning, const struct text *notes) {
     struct text *out = &learning->draft.preface;
-    text_add(out, "Learned from %u span%s of %u request%s.\n%s", traces->spans->count,
-             traces->spans->count == 1 ? "" : "s", learning->requests, learning->requests == 1 ? "" : "s",
-             notes->length > 0 ? notes->bytes : "");
+    uint32_t spans = traces->spans->count - traces->jobs;
+    text_add(out, "Learned from %u span%s of %u request%s.\n%s", spans, spans == 1 ? "" : "s", learning->requests,
+             learning->requests == 1 ? "" : "s", notes->length > 0 ? notes->bytes : "");
     if (learning->ratio > 0) {
         text_add(
             out,
@@ -105,6 +121,32 @@ static void fill_draft(const struct traces *traces, const struct learn_order *or
     }
 }
 
+static uint32_t count_handlers(const struct draft *draft) {
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < draft->endpoint_count; i++) {
+        count += draft->endpoints[i].path_count > 0;
+    }
+    return count;
+}
+
+static uint32_t count_services(const struct visits *visits) {
+    bool *is_service = memory_new(visits->words->count, sizeof *is_service);
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < visits->count; i++) {
+        count += !is_service[visits->items[i].service];
+        is_service[visits->items[i].service] = true;
+    }
+    free(is_service);
+    return count;
+}
+
+static void tell_too_many(const struct learn_order *order, uint32_t count, const char *what, struct text *error) {
+    text_add(error,
+             "%s: the traces need %u %s; expected at most %d, which is the limit of a scenario. Learn from the "
+             "traces of fewer services\n",
+             order->files, count, what, DESIGN_MOST_HANDLERS);
+}
+
 /* Returns the distance from the traces; negative if the scenario is not valid. */
 static double learn_once(const struct traces *traces, const struct learn_order *order, struct learning learning,
                          struct learned *learned, struct text *error) {
@@ -113,8 +155,11 @@ static double learn_once(const struct traces *traces, const struct learn_order *
     learning.system_of = memory_new(traces->visits.words->count, sizeof *learning.system_of);
     fill_draft(traces, order, &learning, &notes);
     draft_write(&learning.draft, NULL, &learned->scenario);
-    if (order->models != NULL &&
-        compare_with_traces(&learning, order->models, &learned->scenario, &comparison, error)) {
+    if (count_handlers(&learning.draft) > DESIGN_MOST_HANDLERS) {
+        tell_too_many(order, count_handlers(&learning.draft), "endpoints", error);
+        comparison.distance = -1;
+    } else if (order->models != NULL &&
+               compare_with_traces(&learning, order->models, &learned->scenario, &comparison, error)) {
         text_free(&learned->scenario);
         draft_write(&learning.draft, comparison.verdict.bytes, &learned->scenario);
         text_add(&learned->report, "%s\n%s\n%s", comparison.verdict.bytes, comparison.table.bytes,
@@ -166,7 +211,13 @@ static bool learn_best(const struct traces *traces, const struct learn_order *or
 bool learn_traces(struct seen_spans *spans, const struct learn_order *order, struct learned *learned,
                   struct text *error) {
     struct traces traces = {.spans = spans, .recordings = recordings_join(spans)};
+    traces.jobs = order->share < 1 ? 0 : queues_link_jobs(spans);
     traces.visits = visits_of(spans, order->share < 1);
+    if (count_services(&traces.visits) > DESIGN_MOST_HANDLERS) {
+        tell_too_many(order, count_services(&traces.visits), "services", error);
+        visits_free(&traces.visits);
+        return false;
+    }
     for (uint32_t i = 0; i < traces.visits.count; i++) {
         traces.has_own = traces.has_own || traces.visits.items[i].is_exact;
     }

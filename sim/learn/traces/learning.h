@@ -43,6 +43,9 @@ static inline uint32_t learning_system(const struct learning *learning, const st
 enum node_choice find_node_choice(const struct visits *visits, const struct sort_entry *order, uint32_t count,
                                   uint32_t nodes);
 
+/* Sets the pool of a use, if spans show that these calls have one (pools.c). */
+void learn_pool(const struct learning *learning, const struct sort_entry *calls, uint32_t count, struct draft_use *use);
+
 /* Fills in a use from these calls of one system, in the order of their start (uses.c). */
 void learn_use(struct learning *learning, const struct sort_entry *calls, uint32_t count, struct draft_use *use);
 

@@ -29,7 +29,8 @@ uint32_t visits_put_before(struct visits *visits, uint32_t visit, uint32_t servi
     inner->attempt = 0;
     inner->has_failed = inner->is_error;
     inner->is_repeated = inner->is_unanswered = inner->is_background = inner->has_waited = false;
-    inner->there = inner->back = 0;
+    inner->there = inner->back = inner->pool_wait = 0;
+    inner->takes_connection = inner->keeps_connection = false;
     if (inner->is_exact) {
         inner->called = inner->from += outer.there;
         inner->returned = inner->until -= outer.back;
@@ -38,7 +39,7 @@ uint32_t visits_put_before(struct visits *visits, uint32_t visit, uint32_t servi
     outer.node = SPANS_NO_WORD;
     outer.part = (uint8_t)part;
     outer.calls = 1;
-    outer.work = outer.reply_work = outer.held = outer.queued = outer.afterwards = 0;
+    outer.work = outer.reply_work = outer.held = outer.queued = outer.afterwards = outer.idle = 0;
     outer.has_hidden = false;
     if (visits->requests[outer.request].first == visit) {
         visits->requests[outer.request].first = visits->count;

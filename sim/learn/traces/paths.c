@@ -98,6 +98,11 @@ static void add_times(const struct pathing *pathing, const struct visit *visit, 
     } else if (visit->caller == NO_VISIT && !system->has_queue) {
         waits += visit_delay(visit);
     }
+    if (!visit->is_exact) {
+        sim_time idle = visit->idle < work ? visit->idle : work;
+        work -= idle;
+        waits += idle;
+    }
     durations_add(&path->work, positive(work + (waits < 0 ? waits : 0)));
     durations_add(&path->waits, positive(waits));
     durations_add(&path->afterwards, visit->afterwards > duration_of(visit) / 10 ? visit->afterwards : 0);
@@ -154,6 +159,8 @@ static void add_calls(const struct pathing *pathing, struct draft_path *path, st
     for (uint32_t i = 0; i < shape->call_count; i++) {
         const struct shape_call *call = &shape->calls[i];
         const struct visit *visit = &pathing->visits->items[call->visit];
+        path->calls[call->run].takes_connection |= visit->takes_connection;
+        path->calls[call->run].keeps_connection |= visit->keeps_connection;
         sums[call->run].calls++;
         sums[call->run].durations += (double)duration_of(visit);
         if (!visit->is_exact && !visit->is_background) {
@@ -168,9 +175,11 @@ static void add_path(struct pathing *pathing, uint32_t endpoint, const struct so
     struct learning *learning = pathing->learning;
     const struct visit *items = pathing->visits->items;
     const struct shape *shape = &pathing->shape;
-    struct draft_path path = {.requests = requests,
-                              .fails = visit_fails(&items[members[0].what]) &&
-                                       learning->draft.endpoints[endpoint].topic == DRAFT_NONE};
+    struct draft_path path = {.requests = requests, .fails = visit_fails(&items[members[0].what])};
+    uint32_t topic = learning->draft.endpoints[endpoint].topic;
+    if (path.fails && topic != DRAFT_NONE) {
+        learning->draft.systems[learning->draft.endpoints[topic].system].has_failing_consumer = true;
+    }
     shape_find(&pathing->shape, learning, (uint32_t)members[0].what);
     begin_calls(pathing, endpoint, &path);
     struct run_sums *sums = memory_new(path.call_count, sizeof *sums);

@@ -28,8 +28,13 @@ static uint32_t size_of(uint32_t count) {
 
 static int compare_starts(const void *a, const void *b) {
     const struct shape_call *one = a, *other = b;
-    return one->from != other->from ? (one->from > other->from) - (one->from < other->from)
-                                    : (one->visit > other->visit) - (one->visit < other->visit);
+    if (one->from != other->from) {
+        return one->from < other->from ? -1 : 1;
+    }
+    if (one->until != other->until) { /* if starts are rounded, the short call may have ended before the other */
+        return one->until < other->until ? -1 : 1;
+    }
+    return (one->visit > other->visit) - (one->visit < other->visit);
 }
 
 static int compare_lanes(const void *a, const void *b) {
@@ -159,13 +164,17 @@ void shape_find(struct shape *shape, const struct learning *learning, uint32_t i
         shape->lanes = memory_resize(shape->lanes, most, sizeof *shape->lanes);
         shape->capacity = most;
     }
+    sim_time takes = visit->until - visit->from;
+    for (uint32_t i = learning->lists.first[index]; i < learning->lists.first[index + 1]; i++) {
+        takes += visits->items[learning->lists.items[i]].takes_connection ? grain : 0; /* it has two rounded starts */
+    }
     /* Short calls that begin in the same millisecond count as in turn, unless the visit is too short for that. */
     for (sim_time tried = grain;; tried = 0) {
         shape->call_count = shape->run_count = 0;
         shape->delays = 0;
         list_calls(shape, learning, index, false);
         shape->in_calls = add_runs(shape, 0, tried, &shape->delays);
-        if (tried == 0 || shape->in_calls <= visit->until - visit->from) {
+        if (tried == 0 || shape->in_calls <= takes) {
             break;
         }
     }

@@ -4,6 +4,7 @@
 #include "sim/base/base64.h"
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
+#include "sim/learn/traces/known_spans.h"
 #include "sim/learn/traces/spans_formats.h"
 
 #include <ctype.h>
@@ -89,7 +90,9 @@ static const char *const fact_names[FACT_COUNT][MOST_NAMES] = {
     [FACT_DATABASE] = {"db.system.name", "db.system", "db.type", "db.query.text", "db.statement", "sql.query"},
     [FACT_STORE] = {"db.namespace", "db.name", "db.instance", "messaging.destination.name", "messaging.destination",
                     "message_bus.destination", "kafka.topic"},
-    [FACT_ROUTE] = {"http.route"},
+    [FACT_ROUTE] = {"http.route", "url.template"},
+    [FACT_PATH] = {"url.path", "http.target", "http.path", "url.full", "http.url"},
+    [FACT_HTTP_METHOD] = {"http.request.method", "http.method"},
     [FACT_HTTP_STATUS] = {"http.response.status_code", "http.status_code"},
     [FACT_STATUS] = {"otel.status_code"},
     [FACT_ERROR] = {"error"},
@@ -176,7 +179,8 @@ static void take_kind(struct seen_span *span, const char *kind, const char *part
         const char *name;
         enum seen_kind kind;
     } parts[] = {{"call", SEEN_CALL},       {"core", SEEN_WAIT},   {"service", SEEN_SERVICE},
-                 {"network", SEEN_NETWORK}, {"retry", SEEN_RETRY}, {"connection", SEEN_CONNECTION}};
+                 {"network", SEEN_NETWORK}, {"retry", SEEN_RETRY}, {"connection", SEEN_CONNECTION},
+                 {"endpoint", SEEN_STEP},   {"step", SEEN_STEP},   {"consumer", SEEN_CONSUMER}};
     for (uint16_t i = 0; i < 4; i++) {
         if (is_enum(kind, "SPAN_KIND_", kinds[i], (uint16_t)(i + 2))) {
             span->kind = i == 0 || i == 3 ? SEEN_SERVER : SEEN_CLIENT;
@@ -203,6 +207,19 @@ static void take_address(struct seen_spans *spans, struct seen_span *span, const
     span->address = words_add(&spans->words, name);
 }
 
+/* Without a route, only the path tells apart spans that are all called "GET". */
+static uint32_t route_of(struct seen_spans *spans, const struct seen_span *span, const struct span_facts *facts) {
+    const char *path = facts->texts[FACT_PATH], *scheme = strstr(path, "://");
+    if (facts->ranks[FACT_ROUTE] > 0 || !known_span_is_method(spans->words.items[span->name])) {
+        return words_add(&spans->words, facts->texts[FACT_ROUTE]);
+    }
+    if (*path != '/' && scheme != NULL) {
+        path = scheme + strlen("://");
+        path += strcspn(path, "/?");
+    }
+    return words_add_without_ids(&spans->words, *path == '/' ? path : "");
+}
+
 bool spans_add(struct seen_spans *spans, struct seen_span span, const struct span_facts *facts) {
     const char *status = facts->texts[FACT_STATUS], *error = facts->texts[FACT_ERROR];
     if (span.trace == 0 || span.id == 0 || span.from <= 0 || span.until < span.from ||
@@ -213,11 +230,17 @@ bool spans_add(struct seen_spans *spans, struct seen_span span, const struct spa
     take_kind(&span, facts->texts[FACT_KIND], facts->texts[FACT_PART]);
     span.peer = words_add(&spans->words, facts->texts[FACT_PEER]);
     span.store = words_add(&spans->words, facts->texts[FACT_STORE]);
-    span.route = words_add(&spans->words, facts->texts[FACT_ROUTE]);
+    span.route = route_of(spans, &span, facts);
     span.port = small_number(facts->texts[FACT_PORT], UINT16_MAX);
     take_address(spans, &span, facts->texts[FACT_ADDRESS]);
     span.is_database = facts->ranks[FACT_DATABASE] > 0;
     span.http_status = small_number(facts->texts[FACT_HTTP_STATUS], 599);
+    span.is_http = span.http_status > 0 || facts->ranks[FACT_HTTP_METHOD] > 0 || facts->ranks[FACT_PATH] > 0 ||
+                   facts->ranks[FACT_ROUTE] > 0;
+    if (!span.is_http && !span.is_message) {
+        span.role = (uint8_t)known_span_role(spans->words.items[span.name], (enum seen_kind)span.kind,
+                                             facts->texts[FACT_DATABASE]);
+    }
     span.is_ok = is_enum(status, "STATUS_CODE_", "ok", 1);
     span.is_error =
         is_enum(status, "STATUS_CODE_", "error", 2) ||

@@ -27,6 +27,8 @@ enum span_fact {
     FACT_DATABASE,
     FACT_STORE,
     FACT_ROUTE,
+    FACT_PATH,
+    FACT_HTTP_METHOD,
     FACT_HTTP_STATUS,
     FACT_STATUS,
     FACT_ERROR,

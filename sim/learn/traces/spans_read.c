@@ -4,6 +4,7 @@
 #include "sim/base/sort.h"
 #include "sim/learn/traces/spans_formats.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -26,6 +27,28 @@ uint32_t words_add(struct words *words, const char *text) {
         append_word(words, "");
     }
     return append_word(words, text);
+}
+
+/* A part of a path such as "4711" or a UUID. */
+static bool is_id(const char *part, size_t length) {
+    size_t digits = 0;
+    for (size_t i = 0; i < length; i++) {
+        digits += isdigit((unsigned char)part[i]) != 0;
+    }
+    return digits > 0 && (digits == length || (length >= 8 && 4 * digits >= length));
+}
+
+uint32_t words_add_without_ids(struct words *words, const char *text) {
+    struct text plain = {0};
+    for (const char *at = text; *at != '\0' && (*at != '?' || strchr(text, '/') == NULL);) {
+        size_t length = 1 + strcspn(at + 1, "/?");
+        bool is_replaced = *at == '/' && is_id(at + 1, length - 1);
+        text_add_bytes(&plain, is_replaced ? "/id" : at, is_replaced ? strlen("/id") : length);
+        at += length;
+    }
+    uint32_t word = words_add(words, plain.length > 0 ? plain.bytes : "");
+    text_free(&plain);
+    return word;
 }
 
 void words_free(struct words *words) {

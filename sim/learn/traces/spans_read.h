@@ -23,6 +23,17 @@ enum seen_kind {
     SEEN_CONNECTION,
     SEEN_RETRY, /* waiting for a reply that did not arrive in time, or between two attempts */
     SEEN_OTHER, /* disks, batches, leaders */
+    SEEN_STEP,  /* a service's handler, or one of its steps; the kinds above say what it waited for */
+    SEEN_CONSUMER,
+};
+
+/* What a span of a known instrumentation stands for. */
+enum seen_role {
+    SEEN_AS_RECORDED,
+    SEEN_AS_PUSH,      /* a call that adds a job to a queue */
+    SEEN_AS_POLL,      /* it waits for a job or a message */
+    SEEN_AS_POOL_WAIT, /* it takes a connection from a pool, for the calls that follow */
+    SEEN_AS_WAIT,      /* it connects, resolves a name, or is a phase of the call around it */
 };
 
 struct seen_span {
@@ -31,18 +42,26 @@ struct seen_span {
     uint32_t service, node, name; /* words */
     uint32_t peer;                /* word of the called service, or node in our own traces; SPANS_NO_WORD: unknown */
     uint8_t kind;                 /* enum seen_kind */
-    bool is_error, is_ok;         /* both are false if the span has no status */
-    bool is_unanswered;           /* the caller gave up; own traces only */
-    bool is_message;              /* a producer (SEEN_CLIENT) or a consumer (SEEN_SERVER) */
-    bool follows;                 /* its parent does not wait for it: Jaeger's FOLLOWS_FROM */
-    bool is_database;             /* a call of a database */
-    uint16_t http_status;         /* 0: none */
-    uint16_t port;                /* of `address`; 0: unknown */
-    uint32_t address;             /* word: the host that it called */
-    uint32_t store;               /* word: the name of the database, or the topic of the message */
-    uint32_t route;               /* word: the pattern of the request's path, "/users/{id}" */
-    uint64_t link_trace, link;    /* the first span that it is linked to, besides its parent; 0: none */
+    uint8_t role;                 /* enum seen_role */
+    bool is_http;
+    bool is_adopted;           /* it has no parent, but its link stands for one */
+    bool is_error, is_ok;      /* both are false if the span has no status */
+    bool is_unanswered;        /* the caller gave up; own traces only */
+    bool is_message;           /* a producer (SEEN_CLIENT) or a consumer (SEEN_SERVER) */
+    bool follows;              /* its parent does not wait for it: Jaeger's FOLLOWS_FROM */
+    bool is_database;          /* a call of a database */
+    uint16_t http_status;      /* 0: none */
+    uint16_t port;             /* of `address`; 0: unknown */
+    uint32_t address;          /* word: the host that it called */
+    uint32_t store;            /* word: the name of the database, or the topic of the message */
+    uint32_t route;            /* word: the pattern of the request's path, "/users/{id}" */
+    uint64_t link_trace, link; /* the first span that it is linked to, besides its parent; 0: none */
 };
+
+/* Such a span is neither work nor a call. */
+static inline bool seen_span_only_waits(const struct seen_span *span) {
+    return span->role >= SEEN_AS_POLL;
+}
 
 /* A table that stores each distinct name once, as a numbered word. Word 0 is empty. */
 struct words {
@@ -52,6 +71,8 @@ struct words {
 };
 
 uint32_t words_add(struct words *words, const char *text);
+/* Adds "GET /users/id" for "GET /users/4711?page=2". */
+uint32_t words_add_without_ids(struct words *words, const char *text);
 void words_free(struct words *words);
 
 struct seen_spans {

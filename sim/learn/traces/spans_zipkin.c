@@ -25,6 +25,21 @@ static void read_endpoint(struct json_pull *pull, struct endpoint *endpoint) {
     }
 }
 
+static const char version_1[] = "found version 1 of Zipkin's format; expected version 2, as /api/v2/traces gives it";
+
+/* Only in version 1 do annotations name an endpoint. */
+static void read_annotation(struct spans_reading *reading) {
+    char key[SPANS_KEY_BYTES];
+    bool is_object = json_pull_enter(&reading->pull, '{');
+    while (is_object && spans_member(&reading->pull, key)) {
+        if (strcmp(key, "endpoint") == 0) {
+            json_pull_fail(&reading->pull, version_1);
+        } else {
+            json_pull_skip(&reading->pull);
+        }
+    }
+}
+
 void spans_read_zipkin_span(struct spans_reading *reading) {
     struct json_pull *pull = &reading->pull;
     struct seen_span span = {0};
@@ -55,7 +70,9 @@ void spans_read_zipkin_span(struct spans_reading *reading) {
         } else if (strcmp(key, "tags") == 0) {
             spans_read_attributes(pull, &facts);
         } else if (strcmp(key, "binaryannotations") == 0) {
-            json_pull_fail(pull, "found version 1 of Zipkin's format; expected version 2, as /api/v2/traces gives it");
+            json_pull_fail(pull, version_1);
+        } else if (strcmp(key, "annotations") == 0) {
+            spans_read_list(reading, read_annotation);
         } else {
             json_pull_skip(pull);
         }

@@ -45,6 +45,21 @@ static uint32_t scaled(double count) {
     return count < 1 ? 1 : count < MOST_THREADS ? (uint32_t)count : MOST_THREADS;
 }
 
+/* No span names the limit. Other queues, such as a pool without spans, can look like it. */
+static void guess_limit(struct limit limit, uint32_t plenty, bool is_unseen, struct draft_system *system) {
+    struct draft_guess *guess = limit.cores > 0 ? &system->cores_guess : &system->threads_guess;
+    uint32_t found = limit.threads + limit.cores;
+    if (limit.waited < CONVINCING_WAITS) {
+        draft_guess(guess, found, plenty, memory_format("only %u requests were seen waiting", limit.waited));
+    } else if (is_unseen) {
+        draft_guess(guess, found, plenty,
+                    memory_format("%u calls seem to have waited, perhaps for a pool of their caller", limit.waited));
+    } else {
+        draft_guess(guess, found - found / 4, 2 * (int64_t)found,
+                    memory_format("inferred from %u requests that seem to have waited", limit.waited));
+    }
+}
+
 static void learn_capacity(const struct learning *learning, const struct visit *visit, struct draft_system *system) {
     struct limit limit = visits_limit(learning->visits, visit);
     uint32_t plenty = scaled((double)HEADROOM * limit.peak / learning->share);
@@ -60,9 +75,8 @@ static void learn_capacity(const struct learning *learning, const struct visit *
                  limit.cores > 0 ? "works on" : "serves", limit.threads + limit.cores,
                  limit.threads + limit.cores == 1 ? "" : "s", limit.waited);
     }
-    if (limit.waited > 0 && limit.waited < CONVINCING_WAITS && !visit->is_exact) {
-        draft_guess(limit.cores > 0 ? &system->cores_guess : &system->threads_guess, limit.threads + limit.cores,
-                    plenty, memory_format("only %u requests were seen waiting", limit.waited));
+    if (limit.waited > 0 && !visit->is_exact) {
+        guess_limit(limit, plenty, visit->is_unseen, system);
     }
     if (limit.peak == 0 || limit.waited > 0 || visit->part == VISIT_DISK) {
         return;
@@ -80,13 +94,14 @@ static void learn_capacity(const struct learning *learning, const struct visit *
 static void learn_system(struct learning *learning, const struct sort_entry *order, uint32_t count) {
     const struct visits *visits = learning->visits;
     const struct visit *first = &visits->items[order[0].what];
-    uint32_t seen = 0, hidden = 0, unseen = 0, index = learning_system(learning, first);
+    uint32_t seen = 0, hidden = 0, consumed = 0, unseen = 0, index = learning_system(learning, first);
     struct draft_system *system = &learning->draft.systems[index];
     for (uint32_t i = 0; i < count; i++) {
         const struct visit *visit = &visits->items[order[i].what];
         first = visit->part != VISIT_WHOLE ? visit : first;
         hidden += visit->has_hidden;
         unseen += visit->is_unseen;
+        consumed += visit->caller != NO_VISIT && visits->items[visit->caller].part == VISIT_BROKER;
     }
     system->is_part = first->service != first->recorded || first->part == VISIT_ROUTER;
     text_add(&system->about, "From %u request%s.\n%s", count, count == 1 ? "" : "s", part_comments[first->part]);
@@ -108,6 +123,9 @@ static void learn_system(struct learning *learning, const struct sort_entry *ord
                  hidden);
     }
     learn_capacity(learning, first, system);
+    if (consumed > 0 && system->threads == 0) { /* by default, a consumer has one thread */
+        system->threads = DRAFT_PLENTY;
+    }
 }
 
 static void add_system(struct learning *learning, const struct visit *visit) {

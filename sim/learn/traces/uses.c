@@ -8,6 +8,9 @@
 
 enum { LEAST_PAUSES = 20, FIRST_RETRIES = 4, UNSEEN_ATTEMPTS = 2 };
 
+/* A call without a deadline would keep its connection for ever after a crash, which a real socket does not. */
+static const sim_time assumed_deadline = 30 * SIM_SECOND;
+
 /* People set timeouts to whole milliseconds with at most three digits, and a caller notices its timeout a little late.
  */
 static sim_time round_down(sim_time time) {
@@ -116,6 +119,7 @@ void learn_use(struct learning *learning, const struct sort_entry *calls, uint32
     }
     use->route = learning->choices[use->system] == CHOICE_IN_TURN ? "round-robin" : NULL;
     use->pool = find_pool(visits, calls, count);
+    learn_pool(learning, calls, count, use);
     learn_retries(visits, calls, count, use);
 }
 
@@ -131,6 +135,26 @@ static sim_time find_deadline(const struct visits *visits, const struct sort_ent
     return needs_one && 10 * longest > SIM_SECOND ? (10 * longest / SIM_SECOND + 1) * SIM_SECOND : 0;
 }
 
+/* HTTP and the protocols of databases carry no deadline, so such a call only has its own. A service that is called over
+ * HTTP has none to pass on either. */
+static void learn_own_deadline(const struct visits *visits, const struct sort_entry *calls, uint32_t count,
+                               struct draft_use *use) {
+    sim_time longest = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        const struct visit *visit = &visits->items[calls[i].what];
+        use->keeps_deadline |= visit->is_http || visit->is_database || visits->items[visit->caller].is_http;
+        longest = visit->returned - visit->called > longest ? visit->returned - visit->called : longest;
+    }
+    if (!use->keeps_deadline) {
+        return;
+    }
+    sim_time least = ((use->attempts > 1 ? use->attempts : 1) * longest / SIM_SECOND + 1) * SIM_SECOND;
+    use->deadline = 10 * least > assumed_deadline ? 10 * least : assumed_deadline;
+    if (use->timeout == 0) {
+        draft_guess(&use->deadline_guess, least, use->deadline, memory_text("no call was seen timing out"));
+    }
+}
+
 void learn_uses(struct learning *learning) {
     const struct visits *visits = learning->visits;
     struct sort_entry *order = visits_sort(visits, visit_edge);
@@ -143,6 +167,7 @@ void learn_uses(struct learning *learning) {
             struct draft_use *use = draft_use_of(caller, learning_system(learning, first));
             learn_use(learning, order + from, until - from, use);
             use->deadline = find_deadline(visits, order + from, until - from);
+            learn_own_deadline(visits, order + from, until - from, use);
         }
     }
     free(order);

@@ -23,7 +23,7 @@ sim_time visit_delay(const struct visit *visit) {
         return 0;
     }
     return visit->returned - visit->called - (visit->until - visit->from) - visit->there - visit->back -
-           visit->queued_before;
+           visit->queued_before - visit->pool_wait;
 }
 
 bool visit_is_blank(const struct visit *visit) {

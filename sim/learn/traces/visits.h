@@ -36,6 +36,9 @@ struct visit {
     sim_time queued, queued_before; /* inferred waits for a thread or core, inside its span and before it */
     sim_time work, reply_work;      /* time on a core, for the request and for replies; own traces only */
     sim_time held;                  /* time spent waiting for anything but a core or a call; own traces only */
+    sim_time idle;                  /* time in spans that only wait, outside its calls */
+    sim_time pool_wait, released;   /* with `takes_connection`: the wait from `called` on; the end of the last use */
+    uint32_t connection;            /* during reading: its last call that took a connection, plus 1 */
     uint16_t attempt;               /* number of failed attempts before this one */
     uint8_t part;                   /* enum visit_part */
     bool is_local;                  /* its caller is a part of the same service */
@@ -50,6 +53,9 @@ struct visit {
     bool is_left_out;               /* a redirection, or a timeout that the scenario's queues will cause anyway */
     bool waits_to_call;             /* during reading: it waited for a connection, and has not called yet */
     bool has_waited;                /* its caller first waited for a connection */
+    bool takes_connection;          /* a span shows that its caller took a connection from a pool for it */
+    bool keeps_connection;          /* it uses the connection of an earlier call */
+    bool is_http, is_database;      /* these protocols do not carry a deadline */
     bool has_hidden;                /* `work` includes work that is not in the traces */
 };
 
@@ -69,7 +75,7 @@ struct busy {
     sim_time from, until;
 };
 
-enum { CONVINCING_WAITS = 50 }; /* a limit for which fewer requests waited is only a guess */
+enum { CONVINCING_WAITS = 50 }; /* a limit for which fewer requests waited may be far off */
 
 /* What the traces show of a service's threads and cores. The numbers are for one node. */
 struct limit {
