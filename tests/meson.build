@@ -541,6 +541,7 @@ foreach name : [
   'study/released',
   'study/released_scripts',
   'learn/traces/findings',
+  'learn/traces/instrumented',
   'learn/traces/misreads',
   'learn/traces/way_back',
   'study/baseline/baseline',
@@ -607,6 +608,8 @@ test('command-interrupted-often', find_program('command/interrupted'), args: [sp
 # Waits for the messages of a slow run, which appear after some seconds.
 test('command-run-slow_run', find_program('command/run/slow_run'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 600)
 
+test('learn-traces-way_back-templates', find_program('learn/traces/way_back'), args: [spacelike, '--templates'], protocol: 'tap',
+  suite: 'full', timeout: 1800)
 foreach part : range(1, 9)
   test('learn-traces-way_back-all-part@0@'.format(part), find_program('learn/traces/way_back'),
     args: [spacelike, '--all', '@0@/8'.format(part)], protocol: 'tap', suite: 'full', timeout: 3600)

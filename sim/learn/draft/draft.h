@@ -84,6 +84,7 @@ struct draft_system {
     const char *policy;             /* of a balancer */
     uint32_t nodes, cores, threads; /* threads 0: no limit */
     struct draft_guess cores_guess, threads_guess;
+    sim_time longest_consumer; /* of a broker */
     bool has_failing_consumer; /* of a broker */
     bool has_queue;            /* the traces show requests that wait for its threads or cores */
     double busy;               /* mean number of its threads or cores in use, on all nodes together */

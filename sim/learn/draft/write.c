@@ -184,6 +184,17 @@ static void write_service(struct draft *draft, uint32_t index, struct text *out)
     write_handlers(draft, index, out);
 }
 
+/* Each delivery in the traces counts once. So a message does not come again, whether its consumer is slow or fails. */
+static void write_broker(const struct draft_system *system, struct text *out) {
+    const sim_time usual = 30 * SIM_SECOND, most = SIM_SECOND * 12 * 3600; /* of the model's `visibility` */
+    sim_time visibility = (10 * system->longest_consumer / SIM_SECOND + 1) * SIM_SECOND;
+    text_add(out, "      \"model\": \"pubsub\", \"params\": {\"mirrors\": \"none\", \"confirm\": \"received\"");
+    if (visibility > usual) {
+        write_duration(out, ", \"visibility\": ", visibility < most ? visibility : most);
+    }
+    text_add(out, "%s},\n", system->has_failing_consumer ? ", \"max_deliveries\": 1" : "");
+}
+
 static void write_system(struct draft *draft, uint32_t index, struct text *out) {
     const struct draft_system *system = &draft->systems[index];
     const char *probes = system->probes.length > 0 ? system->probes.bytes : "";
@@ -202,9 +213,7 @@ static void write_system(struct draft *draft, uint32_t index, struct text *out) 
                  "      \"params\": {\"policy\": \"%s\",%s},\n",
                  system->nodes, draft->systems[system->uses[0].system].name, system->policy, probes);
     } else if (system->model == MODEL_BROKER) {
-        text_add(out,
-                 "      \"model\": \"pubsub\", \"params\": {\"mirrors\": \"none\", \"confirm\": \"received\"%s},\n",
-                 system->has_failing_consumer ? ", \"max_deliveries\": 1" : "");
+        write_broker(system, out);
     } else {
         write_service(draft, index, out);
     }

@@ -184,6 +184,12 @@ static double noise_of(const struct traces *traces) {
     for (uint32_t i = 0; i < traces->visits.limit_count; i++) {
         has_queue = has_queue || traces->visits.limits[i].waited >= CONVINCING_WAITS;
     }
+    uint32_t pool_waits = 0;
+    for (uint32_t i = 0; i < traces->visits.count; i++) {
+        const struct visit *visit = &traces->visits.items[i];
+        pool_waits += visit->pool_wait > SIM_MILLISECOND + (visit->until - visit->from) / 10;
+    }
+    has_queue = has_queue || pool_waits >= CONVINCING_WAITS;
     return traces->has_own ? HUGE_VAL : has_queue ? 0.5 : 0;
 }
 

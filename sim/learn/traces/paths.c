@@ -177,8 +177,11 @@ static void add_path(struct pathing *pathing, uint32_t endpoint, const struct so
     const struct shape *shape = &pathing->shape;
     struct draft_path path = {.requests = requests, .fails = visit_fails(&items[members[0].what])};
     uint32_t topic = learning->draft.endpoints[endpoint].topic;
-    if (path.fails && topic != DRAFT_NONE) {
-        learning->draft.systems[learning->draft.endpoints[topic].system].has_failing_consumer = true;
+    for (uint32_t i = 0; i < count && topic != DRAFT_NONE; i++) {
+        struct draft_system *broker = &learning->draft.systems[learning->draft.endpoints[topic].system];
+        sim_time takes = items[members[i].what].until - items[members[i].what].from;
+        broker->longest_consumer = takes > broker->longest_consumer ? takes : broker->longest_consumer;
+        broker->has_failing_consumer |= path.fails;
     }
     shape_find(&pathing->shape, learning, (uint32_t)members[0].what);
     begin_calls(pathing, endpoint, &path);

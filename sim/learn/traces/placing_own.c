@@ -137,8 +137,9 @@ static struct place place_step(struct placing *placing, struct place place, uint
         place.is_covered = true;
     } else if (visit->is_exact) {
         return place;
-    } else if (text_has_word("wait batch", verb) && placing->family.first[index] == NO_SPAN) {
-        visit->idle += span->until - span->from;
+    } else if (text_has_word("wait batch", verb)) {
+        uint32_t inner = placing->family.first[index];
+        visit->idle += (inner != NO_SPAN ? placing->spans->items[inner].from : span->until) - span->from;
     } else if (text_has_word("read write append delete insert increment lease call publish", verb)) {
         add_step_call(placing, &place, index);
     }

@@ -94,10 +94,15 @@ static void adopt_calls(struct seen_spans *spans, struct selection pushes, struc
     if (each == 0 || off > (int64_t)each * (pushes.count / TOLERANCE_PARTS + AT_THE_ENDS)) {
         return;
     }
-    for (uint32_t i = 0; i < calls.count && taken / each < pushes.count && spans->count < SPANS_MOST; i++) {
-        uint32_t index = (uint32_t)calls.items[i].what, push = (uint32_t)pushes.items[taken / each].what;
-        if (spans->items[index].is_adopted || spans->items[index].from < spans->items[push].from) {
-            continue; /* its job was pushed before the recording */
+    for (uint32_t i = 0; i < calls.count && spans->count < SPANS_MOST; i++) {
+        uint32_t index = (uint32_t)calls.items[i].what;
+        uint32_t push = taken / each < pushes.count ? (uint32_t)pushes.items[taken / each].what : UINT32_MAX;
+        if (spans->items[index].is_adopted) {
+            continue;
+        }
+        if (push == UINT32_MAX || spans->items[index].from < spans->items[push].from) {
+            spans->items[index].role = SEEN_AS_WAIT; /* its job was pushed before the recording, so it is left out */
+            continue;
         }
         uint32_t *job = &jobs[taken++ / each];
         if (*job == 0) {
