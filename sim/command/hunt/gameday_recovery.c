@@ -64,6 +64,20 @@ static void print_unused(const struct scenario *scenario, const struct recovery 
     text_free(&words);
 }
 
+static bool has_retries(const struct scenario *scenario) {
+    bool has = false;
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        has = has || scenario->workloads[i].policy.retries.attempts > 1;
+    }
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        for (uint32_t k = 0; k < scenario->systems[i].use_count; k++) {
+            const struct call_policy *policy = scenario->systems[i].uses[k].policy;
+            has = has || (policy != NULL && policy->retries.attempts > 1);
+        }
+    }
+    return has;
+}
+
 static void print_recovery(const struct scenario *scenario, const struct recovery *recovery, uint64_t seeds) {
     struct text words = {0};
     char share[32];
@@ -92,6 +106,8 @@ static void print_recovery(const struct scenario *scenario, const struct recover
             printf("No caller in the scenario has a timeout or retries. If your real callers do, add them: spacelike "
                    "explain "
                    "retries\n");
+        } else if (!has_retries(scenario)) {
+            printf("No caller in the scenario retries. If your real callers do, add that: spacelike explain retries\n");
         }
         report_all_clear_guesses(scenario);
     }
