@@ -31,7 +31,7 @@ static int compare_starts(const void *a, const void *b) {
     if (one->from != other->from) {
         return one->from < other->from ? -1 : 1;
     }
-    if (one->until != other->until) { /* if starts are rounded, the short call may have ended before the other */
+    if (one->is_rounded && one->until != other->until) { /* the short call may have ended before the other began */
         return one->until < other->until ? -1 : 1;
     }
     return (one->visit > other->visit) - (one->visit < other->visit);
@@ -146,6 +146,7 @@ static void list_calls(struct shape *shape, const struct learning *learning, uin
                                 .target = 2 * (uint64_t)learning->endpoint_of[last] + visit_fails(call),
                                 .from = attempt->called,
                                 .until = call->returned,
+.is_rounded = visits_grain(visits, &visits->items[index]) > 0,
                                 .idle = visit_delay(call)};
     }
     if (shape->call_count - first > 1) {

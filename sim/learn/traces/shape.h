@@ -10,6 +10,7 @@ struct shape_call {
     uint32_t run, lane;
     uint64_t target, lane_hash; /* what it calls; what its lane calls */
     sim_time from, until;
+    bool is_rounded; /* its start */
     sim_time idle; /* in a round: time before it in its lane, and its delay */
 };
 
