@@ -146,7 +146,7 @@ static void list_calls(struct shape *shape, const struct learning *learning, uin
                                 .target = 2 * (uint64_t)learning->endpoint_of[last] + visit_fails(call),
                                 .from = attempt->called,
                                 .until = call->returned,
-.is_rounded = visits_grain(visits, &visits->items[index]) > 0,
+                                .is_rounded = visits_grain(visits, &visits->items[index]) > 0,
                                 .idle = visit_delay(call)};
     }
     if (shape->call_count - first > 1) {

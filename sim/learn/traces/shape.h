@@ -11,7 +11,7 @@ struct shape_call {
     uint64_t target, lane_hash; /* what it calls; what its lane calls */
     sim_time from, until;
     bool is_rounded; /* its start */
-    sim_time idle; /* in a round: time before it in its lane, and its delay */
+    sim_time idle;   /* in a round: time before it in its lane, and its delay */
 };
 
 /* Calls of one endpoint that become one step. */

@@ -8,7 +8,7 @@
 
 enum { LEAST_PAUSES = 20, FIRST_RETRIES = 4, UNSEEN_ATTEMPTS = 2 };
 
-/* A call without a deadline would keep its connection for ever after a crash, which a real socket does not. */
+/* A call without a deadline would keep its connection forever after a crash, which a real socket does not. */
 static const sim_time assumed_deadline = 30 * SIM_SECOND;
 
 /* People set timeouts to whole milliseconds with at most three digits, and a caller notices its timeout a little late.
