@@ -6,6 +6,13 @@ foreach server : ['etcd', 'redis', 'postgres', 'nats', 'zookeeper']
     server_files += files('servers' / server / name)
   endforeach
 endforeach
+server_files += files('compose/launch.sh', 'compose/nginx.sh', 'compose/postgres.sh', 'compose/redis.sh')
+foreach application, names : {'bullmq': ['api.js', 'load.js', 'package.json', 'test.js', 'worker.js'],
+                              'celery': ['api.py', 'load.py', 'requirements.txt', 'tasks.py', 'test.py']}
+  foreach name : names + ['Dockerfile', 'compose.yaml', 'repair.diff']
+    server_files += files('applications' / application / name)
+  endforeach
+endforeach
 template_texts = custom_target('templates', output: 'templates.c', input: template_sources,
   depend_files: files('pingpong.json', 'primary-backup.json', 'gateway.json', 'node.py', 'node.go', 'node.rs', 'node.c',
     'node.js', 'embed') + server_files,

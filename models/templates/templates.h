@@ -34,5 +34,8 @@ struct server_starter {
 };
 
 extern const struct server_starter server_starters[]; /* the last one has no name */
+/* Applications with a Compose file. Their packages are those that the translation of that file does not name. */
+extern const struct server_starter application_starters[];
+extern const struct starter_file compose_scripts[]; /* what translated services call; the last one has no name */
 
 #endif

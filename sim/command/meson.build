@@ -110,6 +110,7 @@ command_sources = [
   'teach/course_guess.c',
   'teach/course_questions.c',
   'teach/course_search.c',
+  'teach/new_application.c',
   'teach/new_program.c',
   'teach/practice_best.c',
   'teach/practice_find.c',

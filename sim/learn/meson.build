@@ -1,6 +1,13 @@
 yaml = is_web ? [] : dependency('yaml-0.1')
 learn_lib = static_library('learn',
   [
+    'application/application.c',
+    'application/container.c',
+    'application/dockerfile.c',
+    'application/files.c',
+    'application/launch.c',
+    'application/mounts.c',
+    'application/service_keys.c',
     'draft/draft.c',
     'draft/durations.c',
     'draft/write.c',

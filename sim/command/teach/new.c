@@ -1,6 +1,7 @@
 /* spacelike new: writes a scenario or a program to start from. */
 #include "sim/command/base/command.h"
 #include "sim/command/base/one_scenario.h"
+#include "sim/command/teach/new_application.h"
 #include "sim/command/teach/new_program.h"
 #include "sim/format/output.h"
 
@@ -8,6 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 static const char ending[] = ".jsonc";
 
@@ -96,7 +98,9 @@ static enum exit_status write_ci(const char *command, const char *kind, const ch
     bool is_github = strcmp(kind, "github") == 0;
     struct text from = {0}, error = {0}, content = {0};
     const char *to = out != NULL ? out : is_github ? ".github/workflows/spacelike.yml" : ".gitlab-ci.yml";
-    text_add(&from, "%s/new/ci/%s.yml", scenario_folder(), kind);
+    bool has_application =
+        access(APPLICATION_FOLDER "/programs.json", F_OK) == 0 && access(APPLICATION_FOLDER "/install.sh", F_OK) == 0;
+    text_add(&from, "%s/new/ci/%s%s.yml", scenario_folder(), kind, has_application ? "-application" : "");
     if (out == NULL && is_github) {
         mkdir(".github", 0777);
         mkdir(".github/workflows", 0777);
@@ -168,16 +172,19 @@ const struct command command_new = {
              "\"program\" writes a program of your own, which runs as a node of a cluster, and a\n"
              "scenario for it. LANGUAGE is python, javascript, go, rust or c.\n"
              "With etcd, redis, postgres, nats or zookeeper in its place, it writes a folder\n"
-             "that runs this real server in simulated time.\n"
+             "that runs this real server in simulated time. With a Compose file, it writes the\n"
+             "folder \"sim\", which runs your application with this machine's programs. bullmq\n"
+             "and celery are small applications to try that with.\n"
              "\n"
              "--ci writes a job that runs the scenarios of a folder at each push: for\n"
-             "\"github\" or \"gitlab\".\n"
+             "\"github\" or \"gitlab\". If there is such a folder \"sim\", the job runs that.\n"
              "\n"
              "It never overwrites a file that you have changed.\n",
     .notes = "examples:\n"
              "  spacelike new\n"
              "  spacelike new web-shop --out mine.json\n"
              "  spacelike new program python\n"
+             "  spacelike new program compose.yaml\n"
              "  spacelike new --ci github\n",
     .operands = {.most = 2, .too_many = "one name"},
     .options = rows,

@@ -1,6 +1,7 @@
 #include "sim/command/teach/new_program.h"
 
 #include "models/templates/templates.h"
+#include "sim/command/teach/new_application.h"
 #include "sim/format/output.h"
 
 #include <stdio.h>
@@ -22,8 +23,8 @@ static const struct program_template *find_language(const char *language) {
     return found->language != NULL ? found : NULL;
 }
 
-static const struct server_starter *find_server(const char *name) {
-    const struct server_starter *found = server_starters;
+static const struct server_starter *find_starter(const struct server_starter *starters, const char *name) {
+    const struct server_starter *found = starters;
     while (found->name != NULL && strcmp(found->name, name) != 0) {
         found++;
     }
@@ -31,7 +32,8 @@ static const struct server_starter *find_server(const char *name) {
 }
 
 bool new_program_speaks(const char *language) {
-    return find_language(language) != NULL || find_server(language) != NULL;
+    return find_language(language) != NULL || find_starter(server_starters, language) != NULL ||
+           find_starter(application_starters, language) != NULL;
 }
 
 /* ---- What to do next ---- */
@@ -118,7 +120,7 @@ static void print_server_steps(const struct server_starter *starter, const char 
     text_free(&words);
 }
 
-static enum exit_status write_server(const char *command, const struct server_starter *starter, const char *folder) {
+static bool write_starter(const char *command, const struct server_starter *starter, const char *folder) {
     struct text error = {0};
     struct output_file files[STARTER_MOST_FILES] = {{0}};
     size_t count = 0;
@@ -129,22 +131,53 @@ static enum exit_status write_server(const char *command, const struct server_st
         is_written = is_written && is_free(folder, &files[count], &error);
     }
     is_written = is_written && output_write(folder, files, count, &error);
-    if (is_written) {
-        print_server_steps(starter, folder);
-    } else {
+    if (!is_written) {
         fprintf(stderr, "spacelike %s: %s", command, error.bytes);
     }
     while (count > 0) {
         text_free(&files[--count].content);
     }
     text_free(&error);
-    return is_written ? EXIT_HELD : EXIT_INPUT;
+    return is_written;
+}
+
+static enum exit_status write_server(const char *command, const struct server_starter *starter, const char *folder) {
+    if (!write_starter(command, starter, folder)) {
+        return EXIT_INPUT;
+    }
+    print_server_steps(starter, folder);
+    return EXIT_HELD;
+}
+
+static enum exit_status write_application(const char *command, const struct server_starter *starter,
+                                          const char *folder) {
+    if (!write_starter(command, starter, folder)) {
+        return EXIT_INPUT;
+    }
+    struct text path = {0};
+    text_add(&path, "%s/compose.yaml", folder);
+    printf("Wrote an application with a job queue to %s. It has a mistake, which repair.diff repairs.\n", folder);
+    enum exit_status status = new_application(command, path.bytes, NULL, starter->packages);
+    text_free(&path);
+    return status;
+}
+
+static bool is_compose_file(const char *name) {
+    const char *ending = strrchr(name, '.');
+    return ending != NULL && text_has_word(".yaml .yml", ending);
 }
 
 enum exit_status new_program(const char *command, const char *language, const char *folder) {
-    const struct server_starter *starter = language != NULL ? find_server(language) : NULL;
+    if (language != NULL && is_compose_file(language)) {
+        return new_application(command, language, folder, "");
+    }
+    const struct server_starter *starter = language != NULL ? find_starter(server_starters, language) : NULL;
     if (starter != NULL) {
         return write_server(command, starter, folder != NULL ? folder : starter->name);
+    }
+    starter = language != NULL ? find_starter(application_starters, language) : NULL;
+    if (starter != NULL) {
+        return write_application(command, starter, folder != NULL ? folder : starter->name);
     }
     const struct program_template *sample = language != NULL ? find_language(language) : NULL;
     if (sample != NULL) {
@@ -155,6 +188,10 @@ enum exit_status new_program(const char *command, const char *language, const ch
     for (starter = server_starters; starter->name != NULL; starter++) {
         text_add(&languages, "%s%s", starter == server_starters ? "; or a server: " : ", ", starter->name);
     }
+    for (starter = application_starters; starter->name != NULL; starter++) {
+        text_add(&languages, "%s%s", starter == application_starters ? "; or an application: " : ", ", starter->name);
+    }
+    text_add(&languages, "; or a file such as compose.yaml");
     enum exit_status status = language != NULL
                                   ? usage_error(command, "there is no program in \"%s\" to start from; expected %s",
                                                 language, languages.bytes)

@@ -197,6 +197,16 @@ static void read_ports(struct reading_state *state, const struct keyed *item, st
 static void read_service(struct reading_state *state, const struct keyed *root, const struct keyed *item,
                          struct deployed *service, uint32_t depth);
 
+static void add_definition(struct reading_state *state, const struct keyed *root, const struct keyed *item,
+                           struct deployed *service) {
+    struct arena *arena = &state->manifests->arena;
+    struct keyed *kept = arena_alloc(arena, sizeof *kept);
+    *kept = *item;
+    service->definitions = arena_array_reserve(arena, service->definitions, service->definition_count,
+                                               &service->definition_capacity, sizeof *service->definitions);
+    service->definitions[service->definition_count++] = (struct definition){.item = kept, .root = root->value};
+}
+
 static void read_extended(struct reading_state *state, const struct keyed *root, const struct keyed *extends,
                           struct deployed *service, uint32_t depth) {
     bool is_short = extends->value->shape == SHAPE_SCALAR;
@@ -226,6 +236,7 @@ static void read_service(struct reading_state *state, const struct keyed *root, 
     if (reading_has(&extends)) {
         read_extended(state, root, &extends, service, depth);
     }
+    add_definition(state, root, item, service);
     reading_image(state, &image, service);
     read_replicas(state, item, service);
     read_limits(state, item, service);

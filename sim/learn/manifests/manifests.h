@@ -31,6 +31,12 @@ struct named_texts {
     uint32_t count, capacity;
 };
 
+/* A mapping that describes a Compose service, and the document that has it. */
+struct definition {
+    const struct keyed *item;
+    const struct yaml_value *root;
+};
+
 /* A Compose service, or a Deployment, StatefulSet or similar. */
 struct deployed {
     const char *name;
@@ -52,6 +58,8 @@ struct deployed {
     struct named_texts arguments; /* of its command; the texts are unused */
     struct named_texts needs;     /* names of the services that it needs; the texts are unused */
     struct named_texts profiles;
+    struct definition *definitions; /* for Compose, in the order in which they apply */
+    uint32_t definition_count, definition_capacity;
     uint32_t *calls, call_count; /* after manifests_finish: the services that it names, by index */
 };
 

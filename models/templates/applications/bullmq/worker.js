@@ -1,0 +1,20 @@
+// Makes the payments: each entry of the list "paid" stands for money that was sent.
+const { setTimeout: sleep } = require('node:timers/promises');
+const Redis = require('ioredis');
+const { Worker } = require('bullmq');
+
+const redis = new Redis({ host: 'redis' }).on('error', (error) => console.error(error.message));
+
+/** @param {import('bullmq').Job} job */
+async function pay({ data: { payment } }) {
+  // The mistake: BullMQ runs a job again if its worker dies, and this pays again.
+  await redis.rpush('paid', payment);
+  console.log(`paid payment ${payment}`);
+  await sleep(200); // sends the receipt
+}
+
+// BullMQ's locks last 30 s by default. Shorter ones make shorter runs.
+const options = { connection: { host: 'redis' }, concurrency: 4, lockDuration: 2000, stalledInterval: 2000, maxStalledCount: 100 };
+new Worker('payments', pay, options)
+  .on('stalled', (id) => console.log(`${id} has stalled, and runs again`))
+  .on('error', (error) => console.error(error.message));

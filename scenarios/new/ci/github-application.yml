@@ -1,0 +1,12 @@
+# Runs the application and its tests in simulated time at each push, and hunts for failures from new seeds. The reports are
+# attached to the job.
+name: Spacelike
+on: [push, pull_request]
+jobs:
+  application:
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v7
+      - run: sh sim/install.sh
+      - uses: OWNER/spacelike@main # the repository that has Spacelike
+        with: {scenarios: sim/scenario.json, program: sim/programs.json, hunt: 5min}
