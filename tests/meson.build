@@ -484,6 +484,7 @@ foreach name : [
   'command/run/branches',
   'command/teach/practice',
   'command/teach/course',
+  'command/teach/compose',
   'command/run/operators',
   'command/learn/learning',
   'command/learn/manifests',
@@ -747,7 +748,8 @@ test('fuzz-measured', fuzz_measured, args: measurements, protocol: 'tap', suite:
 test('fuzz-measured-long', fuzz_measured, args: measurements, protocol: 'tap', suite: 'full', timeout: 1200,
   env: {'FUZZ_ROUNDS': '20000'})
 fuzz_manifests = executable('fuzz_manifests', ['fuzz/fuzz_manifests.c', 'fuzz/mutate.c'], dependencies: [simulator, models])
-manifests = files('../docs/samples/compose.yaml', 'data/manifests/kubectl.json', '../docs/samples/shop.yaml')
+manifests = files('../docs/samples/compose.yaml', 'data/manifests/kubectl.json', '../docs/samples/shop.yaml',
+  'data/application/compose.yaml', 'data/application/Dockerfile')
 test('fuzz-fuzz_programs-long', find_program('fuzz/fuzz_programs'), args: [spacelike, '3000'], protocol: 'tap', suite: 'full', timeout: 1200)
 test('fuzz-manifests', fuzz_manifests, args: manifests, protocol: 'tap', suite: 'quick', timeout: 120)
 test('fuzz-manifests-long', fuzz_manifests, args: manifests, protocol: 'tap', suite: 'full', timeout: 1200,

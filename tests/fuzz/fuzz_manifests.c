@@ -1,12 +1,16 @@
 /* Whatever a file contains, reading it as a manifest ends with services or with a message that locates the error, never
- * with a crash. The scenario made from these services must be valid.
+ * with a crash. The scenario made from these services must be valid. So must the scenario and the
+ * list of programs into which a Compose file is translated.
  *
  * Compiled with -DFUZZ_WITH_LIBFUZZER, this is a target for libFuzzer. Otherwise its own main function damages the
  * files given as arguments, in the same way in every run, and prints TAP. The environment variable FUZZ_ROUNDS sets the
  * number of rounds. */
 #include "models/registry.h"
+#include "sim/format/json.h"
+#include "sim/learn/application/application.h"
 #include "sim/learn/manifests/deploy.h"
 #include "sim/scenario/scenario.h"
+#include "sim/scenario/source.h"
 #include "tests/fuzz/mutate.h"
 
 #include <stdio.h>
@@ -39,7 +43,58 @@ static void check_scenario(const struct manifests *manifests) {
     text_free(&messages);
 }
 
+static void check_application(const uint8_t *data, size_t size, const char *project) {
+    const struct model_list models = {.models = model_registry, .count = model_registry_count};
+    const struct application_request request = {.path = "no-such-folder/damaged.yaml",
+                                                .text = (const char *)data,
+                                                .length = size,
+                                                .project = project,
+                                                .folder = "/sim",
+                                                .packages = ""};
+    struct application application;
+    struct text messages = {0};
+    if (application_translate(&request, &application, &messages)) {
+        struct scenario *scenario =
+            scenario_parse(application.scenario.bytes, application.scenario.length, "scenario.json",
+                           &(struct scenario_options){.models = &models}, &messages);
+        if (scenario == NULL) {
+            fail("the translated scenario is not valid", &messages);
+        }
+        scenario_free(scenario);
+        struct source source;
+        source_init(&source);
+        cJSON *programs =
+            json_parse(application.programs.bytes, application.programs.length,
+                       problems_add_file(&source.problems, "programs.json", false), &source.places, &source.problems);
+        if (programs == NULL || cJSON_GetArraySize(programs) != (int)application.systems) {
+            fail("the list of programs is not valid", &application.programs);
+        }
+        cJSON_Delete(programs);
+        source_free(&source);
+    } else if (messages.length == 0 || strstr(messages.bytes, "expected") == NULL) {
+        fail("the translation does not say what was expected", &messages);
+    }
+    application_free(&application);
+    text_free(&messages);
+}
+
+/* The same bytes as a Dockerfile, which is read from a folder. */
+static void check_dockerfile(const uint8_t *data, size_t size) {
+    static const char compose[] = "services: {a: {build: .}}";
+    char folder[] = "/tmp/spacelike-fuzz-XXXXXX", path[64];
+    snprintf(path, sizeof path, "%s/Dockerfile", mkdtemp(folder) != NULL ? folder : "");
+    FILE *file = fopen(path, "wb");
+    if (file == NULL || fwrite(data, 1, size, file) != size || fclose(file) != 0) {
+        fail("cannot write a Dockerfile", &(struct text){0});
+    }
+    check_application((const uint8_t *)compose, strlen(compose), folder);
+    remove(path);
+    remove(folder);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
+    check_application(data, size, "/no-such-folder");
+    check_dockerfile(data, size);
     struct manifests *manifests = manifests_new(NULL);
     struct text error = {0};
     manifests_recognise((const char *)data, size);

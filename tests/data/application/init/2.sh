@@ -1,0 +1,2 @@
+#!/bin/sh
+psql --username "$POSTGRES_USER" --dbname "$POSTGRES_DB" -c "insert into notes values ('script')"
