@@ -584,6 +584,11 @@ foreach server : ['etcd', 'redis', 'postgres', 'nats', 'zookeeper']
   test('models-server_starters-' + server, find_program('models/server_starters'), args: [spacelike, server], protocol: 'tap',
     suite: 'full', timeout: 1200)
 endforeach
+test('models-applications', find_program('models/applications'), args: [spacelike, 'bullmq'], protocol: 'tap', suite: 'strict', timeout: 600)
+foreach name : ['servers', 'bullmq', 'celery']
+  test('models-applications-' + name, find_program('models/applications'), args: [spacelike, name, 'all'], protocol: 'tap',
+    suite: 'full', timeout: 1200)
+endforeach
 test('study-real', find_program('study/real/models_and_servers'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
 test('study-real-rows', find_program('study/real/rows'), args: spacelike, protocol: 'tap', suite: 'quick')
 test('study-real-servers', find_program('study/real/models_and_servers'), protocol: 'tap', suite: 'full', timeout: 1200,
