@@ -33,7 +33,9 @@ while [ $# -gt 0 ]; do
     shift 2
 done
 for file in nginx/templates/*.template; do
-    [ ! -f "$file" ] || envsubst "$(env | sed -n 's/^\([A-Za-z0-9_]*\)=.*/$\1/p')" <"$file" >"nginx/conf.d/$(basename "$file" .template)"
+    [ -f "$file" ] || continue
+    name=$(basename "$file" .template)
+    envsubst "$(env | sed -n 's/^\([A-Za-z0-9_]*\)=.*/$\1/p')" <"$file" >"nginx/conf.d/$name"
 done
 find nginx -type f ! -name mime.types ! -name '*_params' -exec sed -E -i -f paths.sed {} +
 

@@ -82,11 +82,13 @@ static void print_steps(const struct application *application, const char *folde
     add_file(&install, "sh ", folder, "install.sh");
     add_file(&words, " ", folder, "scenario.json");
     add_file(&words, " --program ", folder, "programs.json");
-    printf(
-        "Wrote scenario.json, programs.json and their scripts to %s, for %u service%s. They run no images, but this\n"
-        "machine's own programs. programs.json has the values of all variables, so look for secrets before you commit "
-        "it.\n\n",
-        folder, application->systems, application->systems == 1 ? "" : "s");
+    printf("Wrote scenario.json, programs.json and their scripts to %s, for %u service%s.\n"
+           "They run no images, but this machine's own programs.\n",
+           folder, application->systems, application->systems == 1 ? "" : "s");
+    if (application->has_variables) {
+        printf("programs.json has the values of all variables, so look for secrets before you commit it.\n");
+    }
+    printf("\n");
     if (application->notes.length > 0) {
         printf("Not translated:\n\n");
         for (const char *line = application->notes.bytes; *line != '\0'; line += strcspn(line, "\n") + 1) {

@@ -20,6 +20,7 @@ struct application {
     struct text packages;                    /* of Debian, each followed by a space */
     struct text notes;                       /* what was not translated: a sentence on each line */
     unsigned systems, tests;                 /* how many there are; `tests` counts those with a verdict on faults */
+    bool has_variables;                      /* `programs` has their values */
 };
 
 /* Returns false with "file:line:column: key: found ...; expected ..." in `error`. Free the result in either case. */

@@ -145,6 +145,7 @@ void files_write(struct translation *translation) {
             if (rank_of(translation, container) != rank) {
                 continue;
             }
+            result->has_variables = result->has_variables || container->environment.count > 0;
             first = first != NULL ? first : container;
             add_program(&result->programs, container, ++written >= result->systems);
             if (rank != RANK_LEFT_OUT) {

@@ -9,6 +9,8 @@ services:
     image: redis:7
     command: redis-server /etc/redis.conf --appendonly yes
     volumes: ["./redis.conf:/etc/redis.conf:ro"]
+    environment: {WORD: word}
+    healthcheck: {test: [CMD-SHELL, "redis-cli --pass $$WORD ping | grep PONG"]}
   web:
     image: nginx
     environment: {GREETING: hello}

@@ -1,10 +1,14 @@
 // POST /NUMBER accepts a payment, and queues a job for it. GET / says what has been paid.
 const http = require('node:http');
+// @ts-ignore: npm installs it
 const Redis = require('ioredis');
+// @ts-ignore: npm installs it
 const { Queue } = require('bullmq');
 
-const redis = new Redis({ host: 'redis' }).on('error', (error) => console.error(error.message));
-const queue = new Queue('payments', { connection: redis }).on('error', () => {});
+/** @param {Error} error */
+const report = (error) => console.error(error.message);
+const redis = new Redis({ host: 'redis' }).on('error', report);
+const queue = new Queue('payments', { connection: redis }).on('error', report);
 
 /** @param {http.IncomingMessage} request */
 async function answer(request) {

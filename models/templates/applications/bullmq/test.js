@@ -3,12 +3,12 @@ const { setTimeout: sleep } = require('node:timers/promises');
 
 /** @returns {Promise<number[]>} the payments that were made, once no job is open or two minutes have passed */
 async function settled() {
-  let state = null;
-  for (let tries = 0; tries < 120 && state?.open !== 0; tries++) {
+  let state = { open: 1, paid: [] };
+  for (let tries = 0; tries < 120 && state.open !== 0; tries++) {
     await sleep(1000);
     state = await fetch('http://api:3000/').then((response) => response.json()).catch(() => state);
   }
-  return state?.paid ?? [];
+  return state.paid;
 }
 
 settled().then((paid) => {
