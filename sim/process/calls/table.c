@@ -47,7 +47,8 @@ static const struct call_row rows[CALL_COUNT] = {
     WITH_VOLUME(pwrite64, host_call), WITH_VOLUME(pwritev, host_call), WITH_VOLUME(pwritev2, host_call),
     WITH_VOLUME(ftruncate, file_call), WITH_VOLUME(fallocate, file_call), WITH_VOLUME(sync_file_range, file_call),
     STOPS(fsync, file_call), STOPS(fdatasync, file_call), STOPS(sync, file_call), STOPS(syncfs, file_call),
-    REFUSED(splice, ENOSYS), REFUSED(tee, ENOSYS), REFUSED(vmsplice, ENOSYS), MISSING(copy_file_range),
+    /* GNU grep falls back to read only after EINVAL, which says that these files cannot be spliced. */
+    REFUSED(splice, EINVAL), REFUSED(tee, ENOSYS), REFUSED(vmsplice, ENOSYS), MISSING(copy_file_range),
     REFUSED(io_setup, ENOSYS), REFUSED(io_uring_setup, ENOSYS),
 
     /* Names of files, and their attributes */
