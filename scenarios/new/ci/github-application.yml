@@ -7,6 +7,8 @@ jobs:
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v7
+      # Ubuntu forbids the namespaces that give each node its own /tmp and /dev/shm.
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: sh sim/install.sh
       - uses: OWNER/spacelike@main # the repository that has Spacelike
         with: {scenarios: sim/scenario.json, program: sim/programs.json, hunt: 5min}

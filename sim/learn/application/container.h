@@ -1,4 +1,4 @@
-/* A Compose service on its way to a program: what its keys and its Dockerfile say, and what becomes of it. */
+/* A Compose service on its way to a program: what its keys and its Dockerfile say, and its commands. */
 #ifndef SIM_LEARN_APPLICATION_CONTAINER_H
 #define SIM_LEARN_APPLICATION_CONTAINER_H
 

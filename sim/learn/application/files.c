@@ -1,5 +1,6 @@
 /* Writes the texts of scenario.json, programs.json and install.sh. */
 #include "sim/learn/application/container.h"
+#include "sim/machine/fault_kind.h"
 
 #include <string.h>
 
@@ -99,8 +100,8 @@ static void begin_scenario(const struct translation *translation, struct text *o
 static void end_scenario(const struct translation *translation, const struct container *first, struct text *out) {
     text_add(out, "  }");
     if (first->when == NULL) {
-        text_add(out, ",\n  \"faults\": [{\"at\": \"2s\", \"for\": \"1s\", \"kill-process\": \"%s/1\"}]",
-                 first->service->name);
+        text_add(out, ",\n  \"faults\": [{\"at\": \"2s\", \"for\": \"1s\", \"%s\": \"%s/1\"}]",
+                 fault_kind_name(FAULT_KILL_PROCESS), first->service->name);
     }
     if (translation->result->tests == 0) {
         text_add(out, ",\n  \"expect\": [{\"check\": \"no-exits\"}]");

@@ -11,7 +11,7 @@ const redis = new Redis({ host: 'redis' }).on('error', report);
 
 /** @param {{data: {payment: number}}} job */
 async function pay({ data: { payment } }) {
-  // The mistake: BullMQ runs a job again if its worker dies, and this pays again.
+  // The mistake: BullMQ runs a job again if its worker crashes, and this pays again.
   await redis.rpush('paid', payment);
   console.log(`paid payment ${payment}`);
   await sleep(200); // sends the receipt

@@ -10,7 +10,7 @@ services:
     restart: always
   worker:
     build: .
-    command: python3 -m celery -A tasks worker --concurrency 2 --without-mingle --without-gossip --without-heartbeat
+    command: python3 -m celery -A tasks worker --pool threads --concurrency 4 --without-mingle --without-gossip --without-heartbeat
     depends_on: [redis]
     restart: always
 
