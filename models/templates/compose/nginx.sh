@@ -6,6 +6,7 @@ set -e
 PATH=$PATH:/usr/sbin
 rm -rf nginx
 mkdir -p nginx/conf.d temporary
+: >nginx/mime.types
 for file in /etc/nginx/mime.types /etc/nginx/*_params; do
     [ ! -f "$file" ] || cp "$file" nginx
 done
