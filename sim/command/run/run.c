@@ -259,6 +259,12 @@ static void tell_stop(const struct run *run, const struct arguments *arguments) 
         }
     }
     char ended[48], duration[48];
+    if (run->ended > run->scenario->duration) {
+        stopped_tell("stopped after %s, while your tests were still running",
+                     units_write_duration(ended, sizeof ended, run->ended));
+        text_free(&others);
+        return;
+    }
     stopped_tell("stopped after %s of %s; checked up to there", units_write_duration(ended, sizeof ended, run->ended),
                  units_write_duration(duration, sizeof duration, run->scenario->duration));
     stopped_begin_again("--set", "%sduration=%s", others.length > 0 ? others.bytes : "", ended);

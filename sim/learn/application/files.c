@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-/* A hunt aims its main fault at the first server, so systems are written in this order. */
+/* The first seed of a hunt strikes the first server, so systems are written in this order. */
 enum rank { RANK_WORKER, RANK_SERVICE, RANK_PRODUCT, RANK_TEST, RANK_LEFT_OUT, RANK_COUNT };
 
 static enum rank rank_of(const struct translation *translation, const struct container *container) {
@@ -94,7 +94,7 @@ static void begin_scenario(const struct translation *translation, struct text *o
     text_add_json(out, arena_format(translation->arena, "The application %.60s survives faults", name));
     text_add(out, ",\n  \"duration\": \"10s\", // then the tests with \"when\": \"end\" begin\n"
                   "  \"network\": {\"latency\": {\"uniform\": [\"0.5ms\", \"2ms\"]}},\n"
-                  "  \"systems\": { // a hunt aims its main fault at the first one\n");
+                  "  \"systems\": { // the seeds of a hunt strike them in turn\n");
 }
 
 static void end_scenario(const struct translation *translation, const struct container *first, struct text *out) {

@@ -156,7 +156,8 @@ void outside_files_show_start(struct process *process, const char *program); /* 
 
 /* ---- stamps.c ---- */
 
-enum call_result stamp_tell(struct process *process, struct thread *thread); /* stat and its relatives */
+enum call_result stamp_tell(struct process *process, struct thread *thread);      /* stat and its relatives */
+enum call_result stamp_tell_open(struct process *process, struct thread *thread); /* the same, without a name */
 enum call_result stamp_list(struct process *process, struct thread *thread);
 enum stamp_change { STAMP_NEW, STAMP_CONTENTS, STAMP_ATTRIBUTE };
 /* Returns the file's new times, which stay valid until the next call. */

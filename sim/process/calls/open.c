@@ -195,6 +195,9 @@ enum call_result path_look(struct process *process, struct thread *thread) {
         name[0] = '\0';
     }
     outside_files_show(process, thread, AT_FDCWD, name, call == SYS_chdir ? PATH_ENTER : PATH_LOOK);
+    if (call == SYS_newfstatat && name[0] == '\0') {
+        return stamp_tell_open(process, thread);
+    }
     return is_stat && !is_installed(name) ? stamp_tell(process, thread) : CALL_GOES_ON;
 }
 

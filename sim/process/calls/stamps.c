@@ -82,6 +82,16 @@ static ino_t number_of(const struct inode *inode) {
     return ((ino_t)1 << 40) + inode->serial; /* no real file has one of these */
 }
 
+/* Most open files are installed ones, and looking here costs less than a second stop. */
+enum call_result stamp_tell_open(struct process *process, struct thread *thread) {
+    char path[64];
+    struct stat status;
+    snprintf(path, sizeof path, "/proc/%d/fd/%d", (int)thread->id, (int)thread->words[0]);
+    const bool is_old = stat(path, &status) == 0 && (S_ISREG(status.st_mode) || S_ISDIR(status.st_mode)) &&
+                        !is_from_run(process, &status) && inode_of(process, &status) == NULL;
+    return is_old ? CALL_GOES_ON : stamp_tell(process, thread);
+}
+
 enum call_result stamp_tell(struct process *process, struct thread *thread) {
     const uint64_t place = thread->words[thread->call == SYS_newfstatat ? 2 : 1];
     struct stat status;

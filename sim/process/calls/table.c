@@ -53,8 +53,9 @@ static const struct call_row rows[CALL_COUNT] = {
 
     /* Names of files, and their attributes */
     STOPS(open, path_open), STOPS(openat, path_open), STOPS(creat, path_open), REFUSED(openat2, ENOSYS),
-    STOPS(stat, path_look), STOPS(lstat, path_look), STOPS(newfstatat, path_look), STOPS(fstat, stamp_tell),
-    MISSING(statx), STOPS(access, path_look), STOPS(faccessat, path_look), STOPS(faccessat2, path_look),
+    STOPS(stat, path_look), STOPS(lstat, path_look), STOPS(newfstatat, path_look),
+    STOPS(fstat, stamp_tell_open), MISSING(statx),
+    STOPS(access, path_look), STOPS(faccessat, path_look), STOPS(faccessat2, path_look),
     STOPS(readlink, path_look), STOPS(readlinkat, path_look), STOPS(chdir, path_look),
     PASSES(getxattr), PASSES(lgetxattr), PASSES(listxattr), PASSES(llistxattr),
     STOPS(mkdir, path_change), STOPS(mkdirat, path_change), STOPS(mknod, path_change), STOPS(mknodat, path_change),
