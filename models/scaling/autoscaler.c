@@ -2,7 +2,7 @@
 
 #include <assert.h>
 
-enum { CALM_DECISIONS = 10, LEAST_GROWTH = 4 };
+enum { CALM_DECISIONS = 10, ALWAYS_ALLOWED = 4 };
 static const double tolerance = 0.1;
 static const sim_time usual_window = 300 * SIM_SECOND;
 
@@ -68,8 +68,8 @@ static uint32_t recommend(double exact, uint32_t counted, uint32_t present, uint
     return whole + (whole < exact && whole < most);
 }
 
-/* Servers without a measurement damp the change: they count as idle for scaling up, and missing ones count as meeting
- * the target for scaling down. If that reverses the direction, nothing changes. */
+/* Servers without a measurement damp the change: they count as idle for scaling up, and missing ones count as fully
+ * busy for scaling down. If that reverses the direction, nothing changes. */
 static uint32_t recommend_for_cpu(const struct census *census, double target, uint32_t most) {
     if (census->measured == 0) {
         return census->present;
@@ -77,7 +77,7 @@ static uint32_t recommend_for_cpu(const struct census *census, double target, ui
     double exact = census->busy / target;
     bool is_up = exact > census->measured;
     uint32_t counted = census->measured + census->missing + (is_up ? census->starting : 0);
-    uint32_t wanted = recommend(exact + (is_up ? 0 : census->missing), counted, census->present, most);
+    uint32_t wanted = recommend(exact + (is_up ? 0 : census->missing / target), counted, census->present, most);
     return (wanted > census->present) == is_up ? wanted : census->present;
 }
 
@@ -95,7 +95,7 @@ static uint32_t decide_by_window(const struct node *node, const struct autoscale
     while (wanted < present && autoscaler->servers[wanted].needed_until > now) {
         wanted++;
     }
-    uint32_t most = present + (present > LEAST_GROWTH ? present : LEAST_GROWTH);
+    uint32_t most = 2 * present > ALWAYS_ALLOWED ? 2 * present : ALWAYS_ALLOWED;
     return wanted < most ? wanted : most;
 }
 
@@ -117,8 +117,8 @@ uint32_t autoscaler_decide(struct node *node, struct autoscaler *autoscaler, str
     uint32_t wanted = rule.cpu > 0 || rule.scale_down_after > 0
                           ? decide_by_window(node, autoscaler, rule, group, &census)
                           : decide_cautiously(autoscaler, rule, group, census.present);
-    /* Kubernetes, "Default behavior": a step up adds at most 100% or four servers. */
-    assert(wanted <= 2 * census.present || wanted <= census.present + LEAST_GROWTH);
+    /* Kubernetes, calculateScaleUpLimit: a step up at most doubles the servers, or reaches four. */
+    assert(wanted <= 2 * census.present || wanted <= ALWAYS_ALLOWED);
     assert(rule.cpu > 0 || rule.scale_down_after > 0 || wanted + 1 >= census.present); /* one stops at a time */
     uint32_t least = rule.least > 0 ? (uint32_t)rule.least : 1;
     wanted = wanted > least ? wanted : least;

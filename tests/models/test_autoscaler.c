@@ -19,7 +19,7 @@ static const struct expected cases[] = {
     {"2.8 cores at 50% need 6 servers", HALF "4", STEADY("280"), "3s", "9s", 6, 6},
     {"54% is within the tolerance", HALF "4", STEADY("216"), "1ms", "9s", 4, 4},
     {"56% is not", HALF "4", STEADY("224"), "3s", "9s", 5, 5},
-    {"one server grows by at most four", "\"cpu\": 0.1, \"least\": 1", STEADY("90"), "1.1s", "1.9s", 5, 5},
+    {"one server grows to at most four", "\"cpu\": 0.1, \"least\": 1", STEADY("90"), "1.1s", "1.9s", 4, 4},
     {"five at most double", "\"cpu\": 0.05, \"least\": 5", STEADY("90"), "1.1s", "1.9s", 10, 10},
     {"the window keeps the servers", QUARTER "2, \"scale_down_after\": \"5s\"", DROPS, "9s", "14.9s", 6, 6},
     {"then all that are spare stop at once", QUARTER "2, \"scale_down_after\": \"5s\"", DROPS, "15.1s", "20s", 2, 2},
@@ -60,6 +60,20 @@ START_TEST(starting_servers_count_as_idle) {
 }
 END_TEST
 
+/* Of six servers, one is down and five share 0.14 cores. If the sixth is busy, 1.14 cores at 25% need five. */
+START_TEST(a_server_that_is_down_counts_as_busy) {
+    const char *scenario =
+        "{\"title\": \"t\", \"warmup\": \"11s\", \"duration\": \"20s\", \"network\": {\"latency\": \"1us\"}, "
+        "\"systems\": {\"front\": {\"model\": \"balancer\", \"uses\": {\"servers\": \"web\"}, \"params\": "
+        "{\"policy\": \"round_robin\", \"scale_every\": \"1s\", \"warm_up\": \"200ms\", \"drain\": \"0s\", " QUARTER
+        "2, \"scale_down_after\": \"2s\"}}, "
+        "\"web\": {\"model\": \"station\", \"nodes\": 6, \"service\": {\"request\": \"10ms\"}}}, "
+        "\"workload\": {\"kind\": \"requests\", \"target\": \"front\", \"arrivals\": {\"uniform\": \"140/s\", "
+        "\"ramp\": [[\"10s\", 1], [\"10.001s\", 0.1]]}}, \"faults\": [{\"at\": \"8s\", \"crash\": \"web/1\"}]}";
+    ck_assert_double_eq(whole_run(scenario, 1, "balancer.servers.min"), 5);
+}
+END_TEST
+
 START_TEST(a_window_needs_a_target) {
     whole_run_refused("{\"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"front\": {\"model\": \"balancer\", "
                       "\"params\": {\"scale_down_after\": \"1s\"}}}}",
@@ -72,6 +86,7 @@ static Suite *make_suite(void) {
     TCase *tests = tcase_create("autoscaler");
     tcase_add_loop_test(tests, servers_follow_the_documented_rule, 0, sizeof cases / sizeof cases[0]);
     tcase_add_test(tests, starting_servers_count_as_idle);
+    tcase_add_test(tests, a_server_that_is_down_counts_as_busy);
     tcase_add_test(tests, a_window_needs_a_target);
     suite_add_tcase(suite, tests);
     return suite;
