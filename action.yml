@@ -13,6 +13,9 @@ inputs:
   program:
     description: the command of your own program, for scenarios with the model program
     default: ""
+  artifact:
+    description: the name under which the results are attached; each use in one workflow run needs its own
+    default: spacelike-results
 runs:
   using: composite
   steps:
@@ -45,5 +48,5 @@ runs:
     - if: always()
       uses: actions/upload-artifact@v7
       with:
-        name: spacelike-results
+        name: ${{ inputs.artifact }}
         path: spacelike-results

@@ -91,7 +91,8 @@ static const struct product_setting rabbitmq[] = {
      "(of the failure detector; Ra then waits as long again, and up to 1 s at random)"},
     {"broadcast_time", "100 ms", "\"heartbeat\": \"100ms\"", "(of Ra)"},
     {"repeated publish", "a new message", "\"once_only\": false", NULL},
-    {"x-queue-type", "quorum", "\"mirrors\": \"quorum\", \"confirm\": \"durable\"", "(with publisher confirms)"},
+    {"x-queue-type", "classic", "\"mirrors\": \"quorum\", \"confirm\": \"durable\"",
+     "(not the default: this entry chooses quorum queues, with publisher confirms)"},
     {"max-length", "none", "\"length\": 10000000", "(the model's greatest)"},
     {"default_consumer_prefetch", "0", "\"prefetch\": 0", NULL},
     END,
@@ -153,7 +154,7 @@ static const struct product_setting consul[] = {
     {"LeaderLeaseTimeout", "on", "\"check_quorum\": true", NULL},
     {"MaxAppendEntries", "64", "\"batch\": 64", NULL},
     {"TrailingLogs", "10,240", "\"snapshot_trailing\": 10240", NULL},
-    {"SnapshotThreshold", "8,192", "\"snapshot_every\": 8192", "(the library's)"},
+    {"SnapshotThreshold", "16,384", "\"snapshot_every\": 16384", NULL},
     {"PreVoteDisabled", "false", "\"pre_vote\": true", "(the library's)"},
     {"MaxRPCsInFlight", "2", "\"pipeline\": 2", "(the library's)"},
     {"leader's disk", "first", "\"writes_first\": true", NULL},
@@ -327,7 +328,8 @@ static const struct product_setting serf[] = {
     {"ProbeTimeout", "500 ms", "\"timeout\": \"500ms\"", NULL},
     {"IndirectChecks", "3", "\"indirect\": 3", NULL},
     {"SuspicionMult", "4", "\"suspicion\": 1, \"confirmations\": 2",
-     "(multiplied by log10(n); the model multiplies by log2(n))"},
+     "(times max(1, log10 n), so at least 4 periods. The model multiplies by log2(n + 1) instead, and is quicker: 3 "
+     "periods for 5 nodes)"},
     {"AwarenessMaxMultiplier", "8", "\"awareness\": 8", NULL},
     {"SuspicionMaxTimeoutMult", "6", "\"first_doubt\": 6", NULL},
     {"RetransmitMult", "4", NULL, "news also travels between probes, so no value of \"spread\" matches"},
@@ -545,8 +547,8 @@ const struct product product_table[] = {
               [PRODUCT_INNER] = "max_clock_drift_ppm snapshot_chunk announce_commits",
               [PRODUCT_UNKNOWN] = "joining"},
      .source = "Consul, Server resource requirements and Consistency modes, "
-               "https://developer.hashicorp.com/consul/docs; hashicorp/raft 1.7.0, config.go, configuration.go, "
-               "net_transport.go and raft.go"},
+               "https://developer.hashicorp.com/consul/docs; agent/consul/config.go; hashicorp/raft 1.7.0, "
+               "config.go, configuration.go, net_transport.go and raft.go"},
     {.names = "cockroachdb", .model = "raft", .how = "for one range of its keys", .scenario = "raft/healthy.json"},
     {.names = "chubby", .model = "paxos", .how = "with one log for all keys", .scenario = "paxos/healthy.json"},
     {.names = "spanner",

@@ -302,6 +302,7 @@ static void add_heading(const struct run *run, struct text *out) {
         }
     }
     text_add(out, "# Faults of a simulated run for Chaos Mesh 2: kubectl apply -f FILE\n");
+    text_add(out, "# Chaos Mesh cuts each deadline down to a whole second, so a fault under 1 s may not happen.\n");
     if (known > 0) {
         text_add(out, "# Namespaces and labels are those under \"pods\" in the scenario. With mode fixed, Chaos Mesh "
                       "chooses the pods.\n");

@@ -269,6 +269,29 @@ static void read_model(struct reader *reader, const cJSON *item, struct system_c
     reader_leave(reader, mark);
 }
 
+static sim_time *duration_named(const struct model *model, void *params, const char *name) {
+    for (const struct parameter *it = model->parameters; it != NULL && it->name != NULL; it++) {
+        if (it->type == PARAM_DURATION && strcmp(it->name, name) == 0) {
+            return (sim_time *)((char *)params + it->offset);
+        }
+    }
+    return NULL;
+}
+
+/* A scenario with common names must suit every model, so it cannot set Zab's init_limit. If the default of that limit
+ * is too short for the election timeout, it becomes twice as long as the timeout, as in ZooKeeper. */
+static void follow_election_timeout(const struct model *model, const cJSON *given, void *params) {
+    if (strcmp(model->name, "zab") != 0 || json_get(given, "election_timeout") == NULL ||
+        json_get(given, "init_limit") != NULL) {
+        return;
+    }
+    const sim_time *timeout = duration_named(model, params, "sync_limit");
+    sim_time *limit = duration_named(model, params, "init_limit");
+    if (timeout != NULL && limit != NULL && *limit < *timeout) {
+        *limit = 2 * *timeout;
+    }
+}
+
 static void read_params(struct reader *reader, const cJSON *item, struct system_config *system) {
     if (system->model == NULL) {
         return;
@@ -285,6 +308,7 @@ static void read_params(struct reader *reader, const cJSON *item, struct system_
     }
     read_common_names(reader, system->model, cJSON_GetObjectItemCaseSensitive(item, "params"));
     reader_object(reader, type, given, params);
+    follow_election_timeout(system->model, given, params);
     if (reader->source->problems.count == before && system->model->check_params != NULL && system->nodes > 0) {
         const char *wrong = system->model->check_params(params, system->nodes);
         const char *quoted = wrong != NULL ? strstr(wrong, "{nodes}") : NULL;

@@ -278,8 +278,8 @@ struct use_config read_plain_use(struct reader *reader, const cJSON *at, const s
 }
 
 /* `at` is the system's "uses", or the system itself if it has none. `configs` has `count` dependencies; those that the
- * model declares come first. */
-static void check_missing(struct reader *reader, const cJSON *at, const struct system_config *system,
+ * model declares come first. `like` is the product that the system names, or NULL. */
+static void check_missing(struct reader *reader, const cJSON *at, const char *like, const struct system_config *system,
                           const struct use_config *configs, uint32_t count) {
     const struct model *model = system->model;
     uint32_t declared = count_declared(model);
@@ -293,7 +293,12 @@ static void check_missing(struct reader *reader, const cJSON *at, const struct s
         const char *wrong = use->is_optional && model->check_use != NULL && system->params != NULL
                                 ? model->check_use(system->params, i, NULL)
                                 : NULL;
-        if (wrong != NULL) {
+        if (wrong != NULL && like != NULL) {
+            reader_fail(reader, at,
+                        "\"%s\" needs another system as its \"%s\": %s; expected \"uses\": {\"%s\": ...} with the name "
+                        "of that system",
+                        like, use->name, wrong, use->name);
+        } else if (wrong != NULL) {
             reader_fail(reader, at, "the model \"%s\" has no \"%s\": %s; expected \"uses\": {\"%s\": ...}", model->name,
                         use->name, wrong, use->name);
         }
@@ -360,7 +365,8 @@ static void read_uses_of(struct reader *reader, const cJSON *item, struct system
     reader_leave(reader, mark);
     if (model != NULL && model->uses != NULL) {
         uint32_t described = model->uses[declared].name != NULL ? count : declared; /* others are unknown */
-        check_missing(reader, uses != NULL ? uses : item, system, configs, count);
+        const char *like = cJSON_GetStringValue(json_get(item, "like"));
+        check_missing(reader, uses != NULL ? uses : item, like, system, configs, count);
         check_apart(reader, uses != NULL ? uses : item, model, configs, described);
         check_order_parts(reader, uses != NULL ? uses : item, model, configs, described);
     }
