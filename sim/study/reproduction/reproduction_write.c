@@ -195,22 +195,28 @@ void reproduction_page(const struct reproduction *reproduction, const struct mea
     text_add(out, has_samples ? ", [samples.csv](samples.csv).\n" : ".\n");
 }
 
-static void add_part(const char *name, const char *page, struct text *out) {
-    const char *begin = strstr(page, TABLE_BEGINS), *end = strstr(page, TABLE_ENDS), *line = strchr(page, '\n');
-    if (begin == NULL || end == NULL || page[0] != '#' || line == NULL) {
+static void add_row(const char *name, const char *page, struct text *out) {
+    static const char before[] = TABLE_BEGINS "Verdict: ";
+    const char *verdict = strstr(page, before);
+    if (verdict == NULL || strncmp(page, "# ", 2) != 0) {
         return;
     }
-    text_add(out, "\n## [%.*s](%s)\n\n", (int)(line - page - 2), page + 2, name);
-    begin += sizeof TABLE_BEGINS - 1;
-    text_add_bytes(out, begin, (size_t)(end - begin));
+    const char *title = page + 2;
+    verdict += sizeof before - 1;
+    text_add(out, "| [%.*s](%s) | %.*s |\n", (int)strcspn(title, "\n"), title, name, (int)strcspn(verdict, ".\n"),
+             verdict);
 }
 
 void reproduction_index(const char *head, const char *const *names, const char *const *texts, uint32_t count,
                         struct text *out) {
-    text_add(out, "%s", head);
+    const char *sections = strstr(head, "\n## ");
+    size_t introduction = sections != NULL ? (size_t)(sections - head) : strlen(head);
+    text_add_bytes(out, head, introduction);
+    text_add(out, "\n| comparison | figures that have a verdict |\n|---|---|\n");
     for (uint32_t i = 0; i < count; i++) {
-        add_part(names[i], texts[i], out);
+        add_row(names[i], texts[i], out);
     }
+    text_add(out, "%s", head + introduction);
 }
 
 /* ---- For programs ---- */
