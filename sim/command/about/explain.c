@@ -13,6 +13,7 @@
 #include "sim/measure/counted.h"
 #include "sim/measure/design_metrics.h"
 #include "sim/measure/metric.h"
+#include "sim/scenario/explain/model_groups.h"
 #include "sim/scenario/explain/products.h"
 
 #include <stdlib.h>
@@ -303,18 +304,30 @@ static bool explain_command(const char *name, bool is_explained, struct text *ou
     return command != NULL;
 }
 
+static void list_models(enum model_group group, const struct description *to) {
+    struct text names = {0};
+    const struct model_list *list = built_in_models();
+    for (uint32_t i = 0; i < list->count; i++) {
+        if (model_group_of(list->models[i]->name) == group) {
+            text_add(&names, "%s%s", names.length > 0 ? ", " : "", list->models[i]->name);
+        }
+    }
+    if (names.length > 0) {
+        describe_term(to, model_groups[group].one, names.bytes);
+    }
+    text_free(&names);
+}
+
 static void list_topics(void) {
     struct text out = {0};
     const struct description to = {&out, terminal_width(stdout)};
-    struct text models = {0}, products = {0};
-    const struct model_list *list = built_in_models();
-    for (uint32_t i = 0; i < list->count; i++) {
-        text_add(&models, "%s%s", i > 0 ? ", " : "", list->models[i]->name);
-    }
+    struct text products = {0};
     product_names(&products);
     describe_words(&to, 0, "spacelike explain NAME describes one of these:");
     text_add(&out, "\n");
-    describe_term(&to, "a model", models.bytes);
+    for (enum model_group group = 0; group < MODEL_GROUP_COUNT; group++) {
+        list_models(group, &to);
+    }
     describe_term(&to, "a product", products.bytes);
     describe_term(&to, "a part of a scenario",
                   "scenario, systems, network, workload, faults, expect, let, prices; any key");
@@ -322,7 +335,6 @@ static void list_topics(void) {
     describe_term(&to, "data formats", "formats, schemas");
     describe_term(&to, "a command", "run, hunt, ...; spacelike help --all lists them");
     fwrite(out.bytes, 1, out.length, stdout);
-    text_free(&models);
     text_free(&products);
     text_free(&out);
 }

@@ -2,6 +2,7 @@
 #include "sim/base/text.h"
 #include "sim/command/base/command.h"
 #include "sim/format/json_write.h"
+#include "sim/scenario/explain/model_groups.h"
 
 static void print_json(const struct model_list *list) {
     struct json_writer json = {.file = stdout};
@@ -16,6 +17,23 @@ static void print_json(const struct model_list *list) {
     json_end(&json);
 }
 
+static void print_group(const struct model_list *list, enum model_group group) {
+    bool is_empty = true;
+    for (uint32_t i = 0; i < list->count; i++) {
+        if (model_group_of(list->models[i]->name) != group) {
+            continue;
+        }
+        if (is_empty) {
+            printf("%s:\n", model_groups[group].heading);
+        }
+        is_empty = false;
+        printf("%-12s %s\n", list->models[i]->name, list->models[i]->summary);
+    }
+    if (!is_empty) {
+        printf("\n");
+    }
+}
+
 static enum exit_status run_models(const struct invocation *line) {
     bool json = option_given(line, "--json");
     const struct model_list *list = built_in_models();
@@ -23,10 +41,10 @@ static enum exit_status run_models(const struct invocation *line) {
         print_json(list);
         return EXIT_HELD;
     }
-    for (uint32_t i = 0; i < list->count; i++) {
-        printf("%-10s %s\n", list->models[i]->name, list->models[i]->summary);
+    for (enum model_group group = 0; group < MODEL_GROUP_COUNT; group++) {
+        print_group(list, group);
     }
-    printf("\nspacelike explain MODEL lists its parameters, messages and claims\n");
+    printf("spacelike explain MODEL lists its parameters, messages and claims\n");
     return EXIT_HELD;
 }
 
@@ -49,7 +67,7 @@ const struct command command_models = {
     .group = COMMANDS_OTHERS,
     .arguments = "[--json]",
     .summary = "list the protocols and systems you can run",
-    .about = "Lists the built-in models and those of plug-ins, one per line.\n",
+    .about = "Lists the built-in models and those of plug-ins in groups, one per line.\n",
     .options = rows,
     .run = run_models,
     .takes_plugins = true,

@@ -2,6 +2,7 @@
 #include "sim/base/units.h"
 #include "sim/format/describe.h"
 #include "sim/scenario/common_name.h"
+#include "sim/scenario/explain/model_groups.h"
 #include "sim/scenario/read/reader.h"
 
 #include <stdio.h>
@@ -264,6 +265,13 @@ void scenario_explain(const struct model *model, size_t width, struct text *out)
     text_free(&line);
     if (model->source != NULL) {
         text_add(&line, "Source: %s", model->source);
+        describe_words(to, 0, line.bytes);
+        text_free(&line);
+    }
+    const char *better = model_better_as_service(model->name);
+    if (better != NULL) {
+        text_add(&line, "This older model gets no new features. Choose the model service if %s.", better);
+        text_add(out, "\n");
         describe_words(to, 0, line.bytes);
         text_free(&line);
     }
