@@ -28,7 +28,7 @@ void line_file_close(struct line_file *lines) {
 }
 
 bool line_file_is(const struct line_file *lines, const struct stat *status) {
-    return status->st_dev == lines->device && status->st_ino == lines->inode;
+    return S_ISREG(status->st_mode) && status->st_dev == lines->device && status->st_ino == lines->inode;
 }
 
 /* The last line of a process that has ended needs no newline. */

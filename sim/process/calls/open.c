@@ -75,6 +75,7 @@ static void redirect_temporary(const struct process *process, const struct threa
     char path[PATH_MAX];
     if (process->namespaces.has_mounts || strncmp(opening->name, shared, strlen(shared)) != 0 ||
         path_is_inside(opening->name, process->folder) ||
+        (process->machine != NULL && path_is_inside(opening->name, process->machine)) ||
         (size_t)snprintf(path, sizeof path, "%s%s", process->folder, opening->name) >= sizeof path) {
         return;
     }

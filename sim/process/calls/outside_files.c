@@ -79,6 +79,12 @@ static void make_own_folder(struct process *process, const char *seen, const cha
     free(entries);
 }
 
+/* A server that enters such a folder will write there. Any other may be a project, whose tools do not expect links. */
+static bool is_for_state(const char *seen) {
+    return path_is_inside(seen, "/var/lib") || path_is_inside(seen, "/var/log") || path_is_inside(seen, "/var/cache") ||
+           path_is_inside(seen, "/var/spool") || path_is_inside(seen, "/run");
+}
+
 /* Returns whether the name is a folder of the node's own now, so that the next part of a path matters. */
 static bool show_part(struct process *process, const char *seen, const char *own, bool is_last, enum path_use use) {
     struct stat status;
@@ -113,6 +119,7 @@ static void show_path(struct process *process, const char *path, enum path_use u
     if (area == NULL || path_is_inside(path, MACHINE_HOME) || strlen(path) >= sizeof seen) {
         return;
     }
+    use = use == PATH_ENTER && !is_for_state(path) ? PATH_LOOK : use;
     const size_t first = strlen(area->seen);
     bool goes_on = true;
     for (size_t end = first; goes_on && path[end + strspn(path + end, "/")] != '\0';) {
