@@ -155,7 +155,7 @@ static struct stage_mark tally_of(const struct paxos *px, const struct inspector
         .kind = STAGE_TALLY,
         .text = is_accept ? "accepts" : "promises",
         .title = "Ballots",
-        .legend = is_single(to) ? "A value is chosen when enough nodes accept it in one ballot. · cross: refused"
+        .legend = is_single(to) ? "Enough accepts choose a value, even if its proposer gives up. · cross: refused"
                                 : "one dot for each node · filled: promised · cross: refused",
         .index = ballot,
         .whole = is_accept ? px_quorum2(params, px->peer_count) : px_quorum1(params, px->peer_count),
