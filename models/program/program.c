@@ -345,13 +345,15 @@ static void on_timer(struct node *node, void *memory, uint32_t timer) {
     }
 }
 
+#define NO_OPERATIONS                                                                                                  \
+    "which takes no operations; expected a workload whose \"target\" is a system with the role \"client\""
+
 static void on_request(struct node *node, void *memory, const struct request *request) {
     struct program_state *state = memory;
     state->node = node;
     if (server_is_alone(node)) {
-        program_warn(
-            state, "is a server or a test, which takes no operations; expected a workload whose \"target\" is a system "
-                   "with the role \"client\"");
+        program_warn(state,
+                     program_role(node) == PROGRAM_TEST ? "is a test, " NO_OPERATIONS : "is a server, " NO_OPERATIONS);
         node_reply(node, request, (struct reply){.status = REPLY_FAIL, .hint = NODE_NONE});
         return;
     }
