@@ -34,6 +34,7 @@ class Result(unittest.TestResult):
 
 
 cases = list(cases_of(unittest.defaultTestLoader.loadTestsFromModule(importlib.import_module(f"test.{sys.argv[1]}"))))
+cases = [case for case in cases if "VSOCK" not in case.id()]  # no network namespace confines those sockets
 if len(sys.argv) > 2:
     with open(sys.argv[2]) as file:
         wanted = set(file.read().split())
