@@ -4,6 +4,7 @@
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "sim/process/machine.h"
 #include "sim/process/process.h"
 
 #include <errno.h>
@@ -70,35 +71,33 @@ const char *commands_replaced_words(void) {
     return known.replaced.length > 0 ? known.replaced.bytes : "";
 }
 
-/* A link to a program stays a link: the python of a virtual environment finds its packages by that. */
-static char *program_path(char *path) {
-    char *name = strrchr(path, '/') + 1;
-    struct text whole = {0};
-    if (access(path, F_OK) != 0) {
-        return NULL;
-    }
-    char *folder = strndup(path, (size_t)(name - path)), *real = realpath(folder, NULL);
-    if (real != NULL) {
-        text_add(&whole, "%s/%s", strcmp(real, "/") != 0 ? real : "", name);
-    }
+/* The python of a virtual environment is a link, and finds its packages only by that link's path. NULL: it is none. */
+static char *python_of_environment(const char *path) {
+    const char *name = strrchr(path, '/');
+    char *folder = memory_part(path, (size_t)(name - path)), *real = realpath(folder, NULL);
+    char *mark = memory_format("%s/../pyvenv.cfg", folder);
+    char *found = real != NULL && access(mark, F_OK) == 0 ? memory_format("%s%s", real, name) : NULL;
     free(folder);
     free(real);
-    return whole.bytes;
+    free(mark);
+    return found;
 }
 
-/* If the name of a program has no slash, the program is looked up on the path. */
+/* If the name of a program has no slash, the program is looked up on the path. A name such as /dev/stderr means the
+ * program's own file, not ours. */
 static char *absolute(char *word, const char *folder, bool is_program) {
-    struct text path = {0};
-    if (word[0] == '\0' || (is_program && strchr(word, '/') == NULL) || (!is_program && word[0] == '/')) {
+    if (word[0] == '\0' || (is_program && strchr(word, '/') == NULL) || path_is_inside(word, "/dev") ||
+        path_is_inside(word, "/proc")) {
         return word;
     }
-    text_add(&path, "%s/%s", word[0] == '/' ? "" : folder, word);
-    char *found = is_program ? program_path(path.bytes) : realpath(path.bytes, NULL);
-    text_free(&path);
+    char *path = memory_format("%s/%s", word[0] == '/' ? "" : folder, word);
+    char *found = is_program ? python_of_environment(path) : NULL;
+    found = found != NULL ? found : realpath(path, NULL);
+    free(path);
     if (found == NULL) {
         return word;
     }
-    if (!is_program) {
+    if (!is_program && strcmp(found, word) != 0) {
         note_replaced(word);
     }
     free(word);
