@@ -6,6 +6,7 @@
 #include "sim/format/json.h"
 #include "sim/host/workers.h"
 #include "sim/machine/application.h"
+#include "sim/machine/outside.h"
 #include "sim/run/crash.h"
 #include "sim/run/words/expectation.h"
 #include "sim/search/trial/assertion_tally.h"
@@ -88,6 +89,11 @@ static struct trial try_run(const struct scenario *scenario, uint64_t checker_st
             snprintf(trial.open_why, sizeof trial.open_why, "%.*s", (int)strcspn(open->result.detail, "\n"),
                      open->result.detail);
         }
+    }
+    if (outside_has_given_up(run->cluster)) {
+        trial.is_inconclusive = true;
+        snprintf(trial.open_check, sizeof trial.open_check, "the run");
+        snprintf(trial.open_why, sizeof trial.open_why, "the kernel did not answer for one of its programs");
     }
     assertion_tally_keep(run->cluster);
     trial.goals_judged = goals_judged(run);
