@@ -50,7 +50,7 @@ struct wire {
     uint32_t length;
     uint16_t from_port, to_port;
     uint16_t kind;               /* enum wire_kind */
-    uint8_t hops, traffic_class; /* of a datagram: its time to live, and its type of service */
+    uint8_t hops, traffic_class; /* a datagram's time to live, and its type of service */
     uint16_t is_to_server;
     uint16_t is_last; /* the stream ends here; in an acknowledgement: the end of the opposite stream has arrived */
 };

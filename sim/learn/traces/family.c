@@ -48,7 +48,7 @@ static uint32_t *find_parents(const struct seen_spans *spans, uint32_t *orphans)
     return parents;
 }
 
-/* Of spans that begin together, those that only wait come first. */
+/* If spans begin together, those that only wait come first. */
 static struct sort_entry *order_spans(const struct seen_spans *spans) {
     struct sort_entry *order = memory_new(spans->count, sizeof *order),
                       *spare = memory_new(spans->count, sizeof *spare);

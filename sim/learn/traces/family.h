@@ -12,7 +12,7 @@ struct family {
     struct sort_entry *order; /* all spans, by start */
     uint32_t *first, *next;   /* child and sibling, in the order in which they begin */
     uint32_t *parents;
-    uint32_t *partners; /* of a wait for a pool: the call that gets the connection, and the reverse; else NO_SPAN */
+    uint32_t *partners; /* pairs each wait for a pool with the call that gets the connection; NO_SPAN: none */
     uint32_t orphans;   /* spans whose parent is missing */
 };
 

@@ -34,7 +34,7 @@ struct shape {
     struct shape_lane *lanes;
     uint32_t call_count, run_count, capacity;
     sim_time in_calls; /* time in which it waited for calls */
-    sim_time delays;   /* of its calls outside rounds: see visit_delay */
+    sim_time delays;   /* the delays of its calls outside rounds: see visit_delay */
     uint64_t hash;     /* the same for visits that differ only a little in the number of their calls */
 };
 

@@ -103,7 +103,7 @@ void spans_read_zipkin_span(struct spans_reading *reading) {
 struct entry {
     uint64_t trace, id;
     uint32_t service, index;
-    uint32_t caller; /* of a server's half: the service of the client's half, if that is known */
+    uint32_t caller; /* the service that has called a server's half, if that is known */
     bool is_server_half;
 };
 

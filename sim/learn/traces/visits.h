@@ -104,7 +104,7 @@ struct visits {
     uint32_t unawaited; /* calls without a caller's span that ended after their caller */
 };
 
-/* `is_sampled`: the traces lack some requests, so they cannot show who waited behind whom. */
+/* `is_sampled`: the traces lack some requests, so they cannot show which waited for which. */
 struct visits visits_of(struct seen_spans *spans, bool is_sampled);
 void visits_free(struct visits *visits);
 

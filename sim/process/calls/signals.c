@@ -125,7 +125,7 @@ void signal_stop(struct process *process, pid_t group, int signal) {
     set_stopped(process, group, true, W_STOPCODE(signal));
 }
 
-/* ---- Who receives a signal ---- */
+/* ---- The thread that receives a signal ---- */
 
 static bool waits_for(const struct process *process, const struct thread *thread, int signal) {
     uint64_t wanted;
