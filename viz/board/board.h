@@ -27,7 +27,11 @@ struct board board_of(const struct run *run, const struct facts *facts, const st
  *   duration, begins, opening, pace [{from, to, speed}]; see viz/run/pace.h
  *   length    the duration in words
  *   bands     [{from, to, kind: fault|load, words}]
- *   lanes     [{label, kind: strip|line, values, before, most, most_words}]; a value is null where no request tells.
+ *   slices    the time at which each slice of the lanes begins, in words
+ *   axes      [[{at, words}]]: ticks for the time, from the finest to the coarsest
+ *   lanes     [{label, kind: strip|line, values, words, before}]; a value is null where no request tells, and `gap`
+ *             says so. A line has `most`, its top, and `scale`, the same in words. The p99 is `partial` in slices in
+ *             which more than 1% of the requests fail.
  *             The strip of a partition's side also has `stale`, the stale reads in each slice, a `summary`, and
  *             `ends`, the last time at which the side exists.
  *   steps     see step_times.h */
@@ -45,8 +49,8 @@ void board_put_moment(const struct board *board, sim_time at, struct json_writer
  * show. */
 void board_put_preview(const struct run *run, const struct readings *readings, struct json_writer *json);
 
-/* Writes {title, from, to, left_out, steps: [{at, time, words, box, arrow, step, is_central}]}. For `at`, see follow.h.
- */
+/* Writes {title, from, to, left_out, steps: [{at, time, words, box, arrow, is_back, step, is_central}]}. For `at`, see
+ * follow.h. */
 void board_put_request(const struct board *board, sim_time at, struct json_writer *json);
 
 #endif

@@ -141,7 +141,8 @@ struct pair {
     double weight;  /* 0: it is not shown */
 };
 
-/* First come goals that flipped, then the results, each by how much it moved, and then the other goals. */
+/* First come goals that flipped, then the results, each by how much it moved, and then goals that chance may have
+ * flipped. */
 static struct pair pair_of(const struct outcome_row *before, const struct outcome_row *now) {
     struct pair pair = {.before = before, .now = now};
     if (before != NULL) {
@@ -149,7 +150,7 @@ static struct pair pair_of(const struct outcome_row *before, const struct outcom
         const bool has_flipped = before->is_missed != now->is_missed && before->value != now->value;
         pair.is_result = strcmp(before->shown.text, now->shown.text) != 0 && metric_noise_is_exceeded(values, margins);
         const double size = fabs(values[1] - values[0]) / fmax(fmax(fabs(values[0]), fabs(values[1])), 1e-12);
-        pair.weight = pair.is_result ? 2 + size + (has_flipped ? 4 : now->is_goal ? 2 : 0) : now->is_goal ? 1 : 0;
+        pair.weight = pair.is_result ? 2 + size + (has_flipped ? 4 : now->is_goal ? 2 : 0) : has_flipped ? 1 : 0;
     }
     return pair;
 }

@@ -3,6 +3,7 @@
 #include "sim/export/trace/critical_paths.h"
 #include "sim/run/words/fault_words.h"
 #include "sim/run/words/request_story.h"
+#include "sim/run/words/request_words.h"
 
 #include <string.h>
 
@@ -12,6 +13,7 @@ struct told_step {
     sim_time at;
     struct phrase words, box, arrow; /* `box` and `arrow` are ids, or "" */
     const char *path;                /* NULL: it is not a step of the design */
+    bool is_back;                    /* it goes against the arrow, as a reply does */
     bool is_central;
 };
 
@@ -85,6 +87,7 @@ static void put_step(struct follower *it, const struct told_step *step) {
     json_put_string(it->json, "words", phrase_capital(step->words.text, it->run->scenario).text);
     json_put_string(it->json, "box", step->box.text[0] != '\0' ? step->box.text : NULL);
     json_put_string(it->json, "arrow", step->arrow.text[0] != '\0' ? step->arrow.text : NULL);
+    json_put_bool(it->json, "is_back", step->is_back);
     json_put_string(it->json, "step", step->path);
     json_put_bool(it->json, "is_central", step->is_central);
     json_end(it->json);
@@ -111,6 +114,20 @@ static struct phrase arrow_of(const struct run *run, const struct request_event 
         }
     }
     return phrase_of("%s", "");
+}
+
+static struct phrase arrow_of_users(const struct run *run, const struct operation *operation) {
+    const struct scenario *scenario = run->scenario;
+    return phrase_of("users:%u>%s", operation->workload,
+                     scenario->systems[scenario->workloads[operation->workload].target].name);
+}
+
+static bool is_first_of_request(const struct request_story *story, uint32_t place) {
+    uint32_t first = 0;
+    while (story->events[first].id != story->events[place].id) {
+        first++;
+    }
+    return first == place;
 }
 
 static void put_fault(struct follower *it, sim_time at, uint32_t *next) {
@@ -150,13 +167,19 @@ static void put_story(struct follower *it, const struct request_story *story) {
         char id[ID_WORDS_BYTES];
         const struct phrase whose =
             story->count > 1 ? phrase_of(" (%s)", id_words(id, event->id)) : phrase_of("%s", "");
-        put_step(it, &(struct told_step){.at = event->at,
-                                         .words = phrase_of("%s %s%s", node_words(it->run, event->node).text,
-                                                            plain_event(event->text).text, whose.text),
-                                         .box = box_of(it->run, event->node),
-                                         .arrow = arrow_of(it->run, event),
-                                         .path = event->path,
-                                         .is_central = event->is_central});
+        const struct operation *operation = request_operation(it->run, event->id);
+        const bool is_reply = operation != NULL && event->node >= it->run->scenario->node_count;
+        const bool has_users = is_reply || (operation != NULL && is_first_of_request(story, i));
+        const bool has_succeeded = is_reply && operation->outcome == OUTCOME_OK;
+        put_step(it,
+                 &(struct told_step){.at = event->at,
+                                     .words = phrase_of("%s %s%s", node_words(it->run, event->node).text,
+                                                        plain_event(event->text).text, whose.text),
+                                     .box = box_of(it->run, event->node),
+                                     .arrow = has_users ? arrow_of_users(it->run, operation) : arrow_of(it->run, event),
+                                     .path = event->path,
+                                     .is_back = is_reply,
+                                     .is_central = event->is_central && !has_succeeded});
     }
 }
 
@@ -171,6 +194,7 @@ static struct told_step step_of_segment(const struct run *run, const struct path
         step.words = phrase_of("%s %s %s", node.text, is_reply ? "replies to" : "sends a message to",
                                node_words(run, segment->peer).text);
         if (strcmp(step.box.text, to.text) != 0) {
+            step.is_back = is_reply;
             step.arrow = phrase_of("%s>%s", is_reply ? to.text : step.box.text, is_reply ? step.box.text : to.text);
         }
     } else if (segment->part == PART_SERVICE) {

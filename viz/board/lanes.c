@@ -1,12 +1,15 @@
 #include "viz/board/lanes.h"
 
 #include "sim/run/words/fault_words.h"
+#include "viz/canvas/axis.h"
 #include "viz/run/fact_sides.h"
 
 #include <math.h>
 #include <stdlib.h>
 
-enum { MOST_BANDS = 100 };
+enum { MOST_BANDS = 100, MOST_TICKS = 24 };
+
+static const char NO_REQUESTS[] = "no requests";
 
 enum lane { LANE_SUCCESS, LANE_P99, LANE_BACKLOG };
 
@@ -18,6 +21,19 @@ static void put_band(struct json_writer *json, const struct run *run, struct int
     json_put_string(json, "kind", kind);
     json_put_string(json, "words", words);
     json_end(json);
+}
+
+/* The times in which the first workload's ramp stays at another rate than its own. */
+static void put_ramp(const struct run *run, struct json_writer *json) {
+    const struct workload_config *workload = &run->scenario->workloads[0];
+    for (uint32_t i = 0; i < workload->ramp_count && i < MOST_BANDS; i++) {
+        const struct ramp_point *point = &workload->ramp[i];
+        const bool is_last = i + 1 == workload->ramp_count, is_level = is_last || point[1].factor == point->factor;
+        const struct interval time = {point->at, is_last ? run->scenario->duration : point[1].at};
+        if (is_level && point->factor != 1 && time.from < time.until && time.from < run->scenario->duration) {
+            put_band(json, run, time, "load", phrase_of("%s times the load", phrase_count(point->factor).text).text);
+        }
+    }
 }
 
 static void put_bands(const struct run *run, struct json_writer *json) {
@@ -32,6 +48,9 @@ static void put_bands(const struct run *run, struct json_writer *json) {
             put_band(json, run, (struct interval){it->at, it->at + it->length}, "load",
                      phrase_of("%s times the load", phrase_count(it->rate).text).text);
         }
+    }
+    if (run->scenario->workload_count == 1) {
+        put_ramp(run, json);
     }
     json_end(json);
 }
@@ -60,6 +79,45 @@ static double put_values(struct json_writer *json, const char *key, const struct
     return most;
 }
 
+/* The next round number, so that a scale is easy to read. */
+static double round_up(double value) {
+    static const double digits[] = {1, 1.5, 2, 3, 4, 5, 6, 8};
+    double power = 1e-9;
+    while (10 * power < value) {
+        power *= 10;
+    }
+    for (size_t i = 0; i < sizeof digits / sizeof digits[0]; i++) {
+        if (digits[i] * power >= value) {
+            return digits[i] * power;
+        }
+    }
+    return 10 * power;
+}
+
+/* The slowest 1% of all requests are then among the failed ones, which have no latency. */
+static bool hides_failures(const struct course_slice *slice) {
+    return 100 * (uint64_t)slice->failed > (uint64_t)slice->ok + slice->failed;
+}
+
+static struct phrase served_words(double served, double asked) {
+    return asked > 0 ? phrase_of("%s of %s", phrase_count(served).text, phrase_count(asked).text)
+                     : phrase_of("%s", NO_REQUESTS);
+}
+
+static struct phrase slice_words(const struct course_slice *slice, enum lane lane) {
+    if (lane == LANE_SUCCESS) {
+        return served_words(slice->ok, (double)slice->ok + slice->failed);
+    }
+    if (lane == LANE_BACKLOG) {
+        return phrase_fill("{} {message|messages}", phrase_count(slice->backlog).text, slice->backlog == 1, "");
+    }
+    if (slice->ok == 0) {
+        return phrase_of("%s", slice->failed > 0 ? "unknown, because none succeeded" : "");
+    }
+    return phrase_of("%s%s", phrase_seconds(slice->p99_s).text,
+                     hides_failures(slice) ? ", of those that succeeded" : "");
+}
+
 static void put_lane(struct json_writer *json, const struct course *course, const struct course *before,
                      enum lane lane) {
     static const char *const labels[] = {[LANE_SUCCESS] = "succeed", [LANE_P99] = "p99", [LANE_BACKLOG] = "backlog"};
@@ -70,15 +128,28 @@ static void put_lane(struct json_writer *json, const struct course *course, cons
     if (before != NULL) {
         most = fmax(most, put_values(json, "before", course, before, lane));
     }
-    /* A steady p99 stays in the middle of its lane, where it does not look like a peak. */
-    json_put_number(json, "most",
-                    lane == LANE_SUCCESS ? 1
-                    : lane == LANE_P99   ? fmax(most, 2.5 * fmin(course->p99_s, 4 * course->calm_s))
-                                         : most);
-    json_put_string(json, "most_words",
-                    lane == LANE_SUCCESS ? "100%"
-                    : lane == LANE_P99   ? phrase_seconds(most).text
-                                         : phrase_count(most).text);
+    json_begin_array(json, "words");
+    for (uint32_t i = 0; i < COURSE_SLICES; i++) {
+        json_put_string(json, NULL, slice_words(&course->slices[i], lane).text);
+    }
+    json_end(json);
+    if (lane == LANE_SUCCESS) {
+        json_put_string(json, "gap", NO_REQUESTS);
+    } else if (lane == LANE_BACKLOG) {
+        most = ceil(round_up(most));
+        json_put_number(json, "most", most);
+        json_put_string(json, "scale", phrase_of("0–%s", phrase_count(most).text).text);
+    } else {
+        /* A steady p99 stays in the middle of its lane, where it does not look like a peak. */
+        most = round_up(fmax(most, 2 * fmin(course->p99_s, 4 * course->calm_s)));
+        json_put_number(json, "most", most);
+        json_put_string(json, "scale", course->ok > 0 ? phrase_of("0–%s", phrase_seconds(most).text).text : "");
+        json_begin_array(json, "partial");
+        for (uint32_t i = 0; i < COURSE_SLICES; i++) {
+            json_put_bool(json, NULL, hides_failures(&course->slices[i]));
+        }
+        json_end(json);
+    }
     json_end(json);
 }
 
@@ -96,6 +167,12 @@ static void put_side(struct json_writer *json, const struct facts *facts, uint32
     json_begin_array(json, "stale");
     for (const struct fact_side_slice *it = slices; it < slices + COURSE_SLICES; it++) {
         json_put_count(json, NULL, it->stale);
+    }
+    json_end(json);
+    json_begin_array(json, "words");
+    for (const struct fact_side_slice *it = slices; it < slices + COURSE_SLICES; it++) {
+        const struct phrase served = served_words(it->served, (double)it->served + it->failed + it->unknown);
+        json_put_string(json, NULL, it->is_apart ? served.text : "");
     }
     json_end(json);
     uint32_t end = COURSE_SLICES;
@@ -123,16 +200,47 @@ static void put_stale_reads(struct json_writer *json, const struct facts *facts,
         most = fmax(most, counts[i]);
     }
     json_end(json);
-    json_put_number(json, "most", most);
-    json_put_string(
-        json, "most_words",
-        phrase_of("%s/s", phrase_count(round(most / fact_seconds(course->duration) * COURSE_SLICES)).text).text);
+    const double slice_s = fact_seconds(course->duration) / COURSE_SLICES, top = round_up(most / slice_s);
+    json_begin_array(json, "words");
+    for (uint32_t i = 0; i < COURSE_SLICES; i++) {
+        json_put_string(json, NULL, phrase_value(UNIT_RATE, counts[i] / slice_s).text);
+    }
+    json_end(json);
+    json_put_number(json, "most", top * slice_s);
+    json_put_string(json, "scale", phrase_of("0–%s", phrase_value(UNIT_RATE, top).text).text);
+    json_end(json);
+}
+
+/* The width of the timeline is not known here, so there are several axes. */
+static void put_times(struct json_writer *json, const struct course *course) {
+    const struct chart_axis axis = axis_exact(UNIT_SECONDS, "", 0, fact_seconds(course->duration));
+    json_begin_array(json, "slices");
+    for (uint32_t i = 0; i < COURSE_SLICES; i++) {
+        json_put_string(json, NULL, phrase_clock(course_time(course, i)).text);
+    }
+    json_end(json);
+    json_begin_array(json, "axes");
+    for (uint32_t parts = MOST_TICKS; parts > 1; parts /= 2) {
+        struct tick ticks[AXIS_MOST_TICKS];
+        const uint32_t count = axis_ticks(&axis, 100.0 * parts, 100, ticks);
+        json_begin_array(json, NULL);
+        for (const struct tick *tick = ticks; tick < ticks + count; tick++) {
+            if (tick->is_major) {
+                json_begin_object(json, NULL);
+                json_put_number(json, "at", tick->value);
+                json_put_string(json, "words", tick->label);
+                json_end(json);
+            }
+        }
+        json_end(json);
+    }
     json_end(json);
 }
 
 void lanes_put(const struct run *run, const struct facts *facts, const struct course *course,
                const struct course *before, struct json_writer *json) {
     put_bands(run, json);
+    put_times(json, course);
     json_begin_array(json, "lanes");
     if (course->ok + course->failed > 0) {
         put_lane(json, course, before, LANE_SUCCESS);

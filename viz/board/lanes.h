@@ -6,7 +6,8 @@
 #include "sim/run/words/course.h"
 #include "viz/run/facts.h"
 
-/* Writes the members "bands" and "lanes" (board.h). `before` is the course of the run before, or NULL. */
+/* Writes the members "bands", "slices", "axes" and "lanes" (board.h). `before` is the course of the run before, or
+ * NULL. */
 void lanes_put(const struct run *run, const struct facts *facts, const struct course *course,
                const struct course *before, struct json_writer *json);
 

@@ -5,6 +5,7 @@
 #include "sim/check/checks.h"
 #include "sim/process/commands.h"
 #include "sim/run/words/answer.h"
+#include "sim/run/words/metric_words.h"
 #include "sim/scenario/explain/controls.h"
 #include "sim/search/why/turning_point.h"
 #include "sim/study/practice/guess.h"
@@ -35,6 +36,7 @@ static void add_subject(struct json_writer *json, const struct run *run) {
     json_begin_object(json, "guess");
     json_put_string(json, "form", guess_form(asked.metric.text));
     json_put_string(json, "label", asked.label.text);
+    json_put_string(json, "value", metric_value_words(asked.metric.text, asked.value).text);
     json_end(json);
 }
 

@@ -193,6 +193,7 @@ void show_decision(const struct practice *practice, const struct challenge_desig
         printf("%*sMissed: %s\n", INDENT, "", decision->goal);
     }
     print_lines(moment->event);
+    print_lines(moment->evidence);
     print_lines(moment->waits);
     add_command(practice, moment->at >= 0 ? "view" : "why", design, decision->seed, &command);
     if (moment->at >= 0) {

@@ -81,7 +81,8 @@ const char *product_label(struct sketch *sketch, const char *product) {
 }
 
 const char *system_kind(struct sketch *sketch, const cJSON *system) {
-    return product_label(sketch, tree_text(system, *tree_text(system, "like") != '\0' ? "like" : "model"));
+    const char *kind = tree_text(system, *tree_text(system, "like") != '\0' ? "like" : "model");
+    return text_is(kind, "station") ? "server" : product_label(sketch, kind);
 }
 
 cJSON *use_name(cJSON *use) {

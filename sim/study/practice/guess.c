@@ -59,7 +59,7 @@ void guess_tell(const char *metric, double guess, double measured, struct text *
     char own[NUMBER_BYTES], real[NUMBER_BYTES], difference[NUMBER_BYTES];
     const char *side = guess > measured ? "high" : "low";
     const double close = 0.1; /* within a tenth */
-    text_add(out, "You guessed %s. It is %s: ", metric_print(own, sizeof own, metric, guess),
+    text_add(out, "You guessed %s. It is %s. Your guess is ", metric_print(own, sizeof own, metric, guess),
              metric_print(real, sizeof real, metric, measured));
     if (strcmp(own, real) == 0) {
         text_add(out, "exactly right.");

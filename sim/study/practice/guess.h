@@ -11,7 +11,7 @@ const char *guess_form(const char *metric);
  * the text is not such a value. */
 bool guess_read(const char *metric, const char *typed, double *value);
 
-/* "You guessed 2 s. It is 575 ms: 3.5 times too high." */
+/* "You guessed 2 s. It is 575 ms. Your guess is 3.5 times too high." */
 void guess_tell(const char *metric, double guess, double measured, struct text *out);
 
 #endif

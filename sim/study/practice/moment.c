@@ -3,6 +3,9 @@
 #include "sim/base/compare.h"
 #include "sim/base/units.h"
 #include "sim/export/trace/critical_paths.h"
+#include "sim/run/words/cause.h"
+#include "sim/run/words/check_words.h"
+#include "sim/run/words/goals.h"
 #include "sim/run/words/story.h"
 #include "sim/run/words/trouble.h"
 
@@ -142,7 +145,15 @@ static void copy_evidence(const char *evidence, char text[MOMENT_WORDS_BYTES]) {
 static void moment_of_check(const struct run *run, const struct run_check *check, struct deciding_moment *moment) {
     sim_time at = trouble_time(run, check);
     moment->at = moment->until = at < 0 ? -1 : at - at % SIM_MILLISECOND;
-    copy_evidence(check->result.detail, moment->event);
+    const struct phrase missed = check_missed_words(run, check, goal_text_of_check(run, check));
+    const struct phrase cause = cause_of_check(run, check).words;
+    char when[32] = "";
+    if (at >= 0) {
+        units_print_moment(when, sizeof when, at);
+    }
+    snprintf(moment->event, sizeof moment->event, "%s%s%.250s.%s%.300s", when, at >= 0 ? ": " : "", missed.text,
+             cause.text[0] != '\0' ? " " : "", cause.text);
+    copy_evidence(check->result.detail, moment->evidence);
 }
 
 void moment_of_goal(const struct run *run, uint32_t expectation, struct deciding_moment *moment) {

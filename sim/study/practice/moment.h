@@ -9,9 +9,10 @@ enum { MOMENT_WORDS_BYTES = 600 };
 struct deciding_moment {
     sim_time at;    /* -1: the goal has no such moment */
     sim_time until; /* end of the period in which it was missed; equal to `at` for a single event */
-    /* What happened then: a line of the run's story, or a few lines of evidence; may be "". */
+    /* What happened then: a line of the run's story, or what a check has found; may be "". */
     char event[MOMENT_WORDS_BYTES];
-    char waits[MOMENT_WORDS_BYTES]; /* what the slowest operations of that time waited for: a sentence; may be "" */
+    char evidence[MOMENT_WORDS_BYTES]; /* the first lines of that check's counterexample; may be "" */
+    char waits[MOMENT_WORDS_BYTES];    /* what the slowest operations of that time waited for: a sentence; may be "" */
 };
 
 /* `run` must be concluded, with its probes kept. Repeats part of it, to see what operations waited for. */

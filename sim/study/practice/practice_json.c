@@ -130,6 +130,7 @@ static void add_decision(const struct decision *decision, struct json_writer *js
     json_put_seed(json, "seed", decision->seed);
     add_text(json, "goal", decision->goal);
     add_text(json, "event", moment->event);
+    add_text(json, "evidence", moment->evidence);
     add_text(json, "waits", moment->waits);
     json_put_number(json, "at_s", moment->at >= 0 ? (double)moment->at / 1e9 : NAN);
     json_put_number(json, "until_s", moment->at >= 0 ? (double)moment->until / 1e9 : NAN);

@@ -28,7 +28,7 @@ void practice_describe(const struct scenario *scenario, struct json_writer *json
  *   is_too_expensive           the price is above the budget
  *   broken                     a broken guarantee that no goal names; null: none
  *   sets                       the design as settings for --set
- *   decision                   null, or {"seed", "goal", "at_s", "until_s", "event", "waits"} */
+ *   decision                   null, or {"seed", "goal", "at_s", "until_s", "event", "evidence", "waits"} */
 void practice_tell(const struct scenario *scenario, const struct challenge_design *design,
                    const struct judged_design *judged, const struct decision *decision, struct json_writer *json);
 /* Writes only the members from "cost" on, into an object that has begun. */

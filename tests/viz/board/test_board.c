@@ -256,6 +256,55 @@ START_TEST(a_picture_comes_while_the_run_goes_on) {
 }
 END_TEST
 
+/* A slice is 0.1 s, and has two requests. They take 10 ms and the network's time, except from 5 s to 10 s. */
+START_TEST(the_timeline_has_an_axis_and_words_for_each_slice) {
+    struct shown *it = show(server, "faults=[{\"at\": \"4.99s\", \"for\": \"5s\", \"refuse\": \"api\"}]",
+                            "workload.arrivals.ramp=[[\"0s\", 1], [\"14s\", 1], [\"15s\", 2]]", NULL);
+    ck_assert_str_eq(words_at(it, "slices.70"), "7 s");
+    ck_assert_str_eq(words_at(it, "axes.0.3.words"), "3 s");
+    ck_assert_double_eq(item_at(it, "axes.0.3.at")->valuedouble, 3);
+    ck_assert_str_eq(words_at(it, "lanes.0.words.30"), "2 of 2");
+    ck_assert_str_eq(words_at(it, "lanes.0.words.70"), "0 of 2");
+    ck_assert_str_eq(words_at(it, "lanes.1.words.30"), "11 ms");
+    ck_assert_str_eq(words_at(it, "lanes.1.words.70"), "unknown, because none succeeded");
+    ck_assert(cJSON_IsTrue(item_at(it, "lanes.1.partial.70")) && cJSON_IsFalse(item_at(it, "lanes.1.partial.30")));
+    ck_assert_str_eq(words_at(it, "lanes.1.scale"), "0–30 ms");
+    ck_assert_double_eq_tol(item_at(it, "lanes.1.most")->valuedouble, 0.03, 1e-9);
+    ck_assert_str_eq(words_at(it, "bands.1.words"), "2 times the load");
+    ck_assert_double_eq(item_at(it, "bands.1.from")->valuedouble, 15);
+    forget(it);
+}
+END_TEST
+
+START_TEST(a_followed_request_comes_from_the_users_and_its_reply_is_no_failure) {
+    struct shown *it = show(clicks, NULL, NULL, NULL);
+    struct json_writer json = writer_of(it);
+    board_put_request(&it->board, -1, &json);
+    ck_assert_str_eq(words_at(it, "steps.0.arrow"), "users:0>api");
+    const cJSON *reply = item_at(it, "steps")->child;
+    while (reply != NULL && !cJSON_IsTrue(json_get(reply, "is_back"))) {
+        reply = reply->next;
+    }
+    ck_assert_ptr_nonnull(reply);
+    ck_assert_str_eq(json_get(reply, "words")->valuestring, "The client got its reply");
+    ck_assert(cJSON_IsFalse(json_get(reply, "is_central")));
+    forget(it);
+}
+END_TEST
+
+START_TEST(a_goal_that_has_not_moved_is_not_listed) {
+    const char *goal = "expect=[{\"metric\": \"request.availability\", \"at_least\": 0.99}]";
+    struct shown *before = show(server, goal, NULL, NULL),
+                 *now = show(server, goal, "systems.api.service.request=20ms", before);
+    ck_assert_int_gt(cJSON_GetArraySize(item_at(now, "change.moved")), 0);
+    for (const cJSON *row = item_at(now, "change.moved")->child; row != NULL; row = row->next) {
+        ck_assert_str_ne(json_get(row, "before")->valuestring, json_get(row, "after")->valuestring);
+    }
+    forget(before);
+    forget(now);
+}
+END_TEST
+
 /* ---- Noise ---- */
 
 /* Other seeds are noise by definition. Half as much work again for each request is a result. */
@@ -293,6 +342,9 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, boxes_arrows_and_steps_have_the_scenario_s_numbers);
     tcase_add_test(tests, an_election_opens_the_run_and_plays_slowly);
     tcase_add_test(tests, a_picture_comes_while_the_run_goes_on);
+    tcase_add_test(tests, the_timeline_has_an_axis_and_words_for_each_slice);
+    tcase_add_test(tests, a_followed_request_comes_from_the_users_and_its_reply_is_no_failure);
+    tcase_add_test(tests, a_goal_that_has_not_moved_is_not_listed);
     tcase_add_test(tests, another_seed_is_rarely_a_result);
     suite_add_tcase(suite, tests);
     return suite;

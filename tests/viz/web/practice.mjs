@@ -33,6 +33,8 @@ expect('the button says what runs', await page.textContent('#try'), /^Run three 
 const width = await page.evaluate(() => document.documentElement.scrollWidth);
 tell('a phone has room for it', width <= 360 ? [] : [`it is ${width} pixels wide`]);
 
+expect('it shows its design before any run is watched', await page.innerText('#sketch'), /Users.*database/s);
+
 await tap(page, '#hint');
 expect('a hint names the concept', await page.textContent('#hint-words'), /stampede/);
 

@@ -21,7 +21,7 @@ await appears(page, '#guess-note', 'Expected');
 await page.fill('#guessed', '2s');
 await page.press('#guessed', 'Enter');
 await page.waitForSelector('#compared');
-expect('a question about time takes its guess as a time', await page.textContent('#compared'), /You guessed 2 s\. It is \d+ ms/);
+expect('a question about time takes its guess as a time', await page.textContent('#compared'), /You guessed 2 s\. It is \d+ ms\. Your guess is \d+ times too high/);
 expect('then the written answer is shown', await page.isVisible('#answer') && await page.textContent('#answer'), /leader/);
 
 /* ---- Sliders ---- */
@@ -48,13 +48,20 @@ expect('a drag shows its value, and runs nothing yet', `${await nodes.inputValue
 await slider.press('ArrowLeft');
 const three = await trace(page, first);
 repeat('an arrow key moves it and runs', [SCENARIO, '--set', 'systems.store.nodes=3'], three);
-expect('the written answer is gone after a change', String(await page.isVisible('#answer')), 'false');
+expect('the written answer is gone after a change', await page.innerText('#answer'), /^Longest time without a leader[^.]*: \d+ ms[^.]*$/);
 expect('the change is compared with the run before', await page.textContent('.headline .change'), /\w/);
 const timeout = page.locator('.controls label', { hasText: /election timeout/i }).locator('input').first();
 await timeout.fill('1s to 2s');
 await timeout.press('Enter');
 const slow = await trace(page, three);
+expect('it answers the question again', await page.innerText('#answer'), /^Longest time without a leader during .*cut.*: [\d.]+ s, instead of \d+ ms$/);
 await page.waitForSelector('#difference');
+await page.setViewportSize({ width: 1366, height: 760 });
+const isWhole = await page.waitForFunction(() => {
+    const [stage, timeline] = ['screen', 'timeline'].map(id => /** @type {Element} */ (document.getElementById(id)).getBoundingClientRect());
+    return stage.bottom <= timeline.top && timeline.bottom + scrollY <= innerHeight;
+}, undefined, { timeout: 20000 }).then(() => true, () => false);
+expect('a low screen shows the whole stage, and the timeline below it', String(isWhole), 'true');
 await shoot(page, 'question-2-changed');
 tell('nothing is cut', await cutOrCovered(page));
 tell('screen readers reach it all', await barriers(page));

@@ -36,13 +36,17 @@ async function visitFront(name, device) {
     await press(page.getByRole('menuitem', { name: 'Crash one' }));
     await page.waitForSelector('#ring [data-state=down]');
     await look('front-broken');
-    expect(`${name}: a question has its number`, await page.textContent('.topics li a'), /^\d+ msHow do machines agree\?/);
+    expect(`${name}: the first question does not give its answer away`, await page.textContent('.topics li a'), /^\?How do machines agree\?\D+$/);
     await press(page.getByRole('link', { name: 'Start with a question' }));
     await trace(page);
     expect(`${name}: the first link opens a run with a fault`, await page.textContent('.bands'), /cut off/);
     await look('question');
     await page.goto(`${site}raft/index.html`);
     await look('topic');
+    expect(`${name}: a question has its number`, await page.textContent('main li a'), /^\d+ msHow long/);
+    await press(page.locator('main li a'));
+    await trace(page);
+    expect(`${name}: and does not ask for it then`, `${await page.isVisible('#guess')} ${await page.isVisible('#answer')}`, 'false true');
     await press(page.getByRole('link', { name: 'Design', exact: true }));
     await trace(page);
     await look('design');
@@ -117,7 +121,9 @@ async function draw(name, device) {
     await press(page.getByRole('link', { name: 'Scale a hot shop' }));
     await page.waitForSelector('#try[aria-disabled=false]');
     await look('challenge');
+    expect(`${name}: a challenge shows what is chosen`, String(await page.locator('#sketch .name').allTextContents()), 'Users,web,database');
     for (const option of ['8', '2 cores']) await press(page.locator('.options').getByText(option, { exact: true }));
+    await appears(page, '#sketch .name', 'cache');
     await press(page.locator('#try'));
     await page.waitForSelector('#ending:not([hidden])');
     await look('challenge-solved');

@@ -25,6 +25,7 @@ export class ArrowView {
         this.arrow = undefined;
         /** @type {import('./routes.js').Point[]} */
         this.line = [];
+        this.showMoment(undefined, 0);
     }
 
     /** @param {import('./shapes.js').Arrow} arrow @param {string} words for the whole arrow @param {boolean} isEditable */

@@ -6,9 +6,10 @@ import { ArrowView } from './arrow.js';
 import { BoxView } from './box.js';
 import { element, group, shape, write } from './dom.js';
 import { drag } from './drag.js';
-import { layOut } from './layout.js';
+import { gridFor, layOut, MOST_COLUMNS } from './layout.js';
 import { leaves, showMenu } from './menu.js';
 import { along, distance, freePlace, middle, route } from './routes.js';
+import { Zoom } from './zoom.js';
 
 /**
  * @typedef {import('./routes.js').Rect} Rect
@@ -24,7 +25,8 @@ import { along, distance, freePlace, middle, route } from './routes.js';
  * @property {(places: Places) => void} [onMove]
  */
 
-const NARROW = 600, MARGIN = 22, LEAST_HEIGHT = 108;
+const NARROW = 600, MARGIN = 18, LEAST_HEIGHT = 108, MOST_WIDTH = 300, TRAVEL_MS = 700;
+const LABEL_SHARES = [0.5, 0.62, 0.38, 0.75, 0.25, 0.87, 0.13]; /* of an arrow's length */
 const STEPS = /** @type {Record<string, [number, number]>} */ ({ ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] });
 
 /** @param {HTMLElement} part @param {{x: number, y: number}} point */
@@ -47,12 +49,26 @@ export class Diagram {
         this.cells = {};
         /** @type {Places} */
         this.pinned = {};
-        this.grid = { key: '', columns: 1, pitchX: 1, pitchY: 1, boxHeight: LEAST_HEIGHT };
-        this.noted = ''; /* the box of the note */
+        /** @type {Places} the arrangement that a link has brought; it holds until the boxes or arrows change */
+        this.given = {};
+        /** @type {string[]} boxes that are shown only if an arrow leads to them */
+        this.optional = [];
+        this.grid = { screen: '', key: '', isDownward: false, columns: 1, rows: 3, pitchX: 1, pitchY: 1 };
+        /** @type {Map<string, number>} the most that each box has needed in this run */
+        this.heights = new Map();
+        this.size = { width: 1, height: 1 }; /* of the sheet */
+        this.noteRoom = 0; /* below the sheet, once a note of this run has found no other place */
+        /** @type {import('./shapes.js').Moment['note']} */
+        this.runNote = null;
+        /** @type {import('./shapes.js').Moment['note']} it takes the place of the run's note */
+        this.stepNote = null;
+        this.token = element('i', undefined, 'token'); /* the request that is followed */
+        this.token.hidden = true;
         this.lines = shape('svg', { 'aria-hidden': 'true' });
         this.note = group('p', 'note', element('b'), element('span'));
         this.note.hidden = true;
-        this.sheet = group('div', 'sheet', this.lines);
+        this.sheet = group('div', 'sheet', this.lines, this.token);
+        this.zoom = new Zoom(place, this.sheet, () => this.placeNote());
         place.classList.add('diagram');
         place.append(this.sheet, this.note);
         place.onclick = ({ target }) => { if (target === place || target === this.sheet) handlers.onSelect?.(undefined); };
@@ -61,10 +77,12 @@ export class Diagram {
 
     /* ---- What is shown ---- */
 
-    /** @param {import('./shapes.js').Outline} outline @param {Places} [pinned] */
-    show({ boxes, arrows }, pinned = {}) {
+    /** @param {import('./shapes.js').Outline} outline @param {Places} [pinned] @param {Places} [given] only for a design that was just opened */
+    show({ boxes: all, arrows }, pinned = {}, given = undefined) {
+        const boxes = all.filter(({ id }) => !this.optional.includes(id) || arrows.some(({ to }) => to === id));
         const nameOf = (/** @type {string} */ id) => boxes.find(box => box.id === id)?.name;
         const drawn = arrows.filter(({ from, to }) => from !== to && nameOf(from) !== undefined && nameOf(to) !== undefined);
+        const shown = () => String([...this.boxes.keys(), ...this.arrows.keys()]), earlier = shown();
         for (const [id, view] of this.boxes) if (nameOf(id) === undefined && this.boxes.delete(id)) view.element.remove();
         for (const [id, view] of this.arrows) if (!drawn.some(arrow => arrow.id === id) && this.arrows.delete(id)) view.remove();
         for (const box of boxes) (this.boxes.get(box.id) ?? this.addBox(box.id)).show(box, this.connections(box).length > 0);
@@ -72,28 +90,51 @@ export class Diagram {
             const words = `From ${nameOf(arrow.from)} to ${nameOf(arrow.to)}${arrow.label ? `: ${arrow.label}` : ''}`;
             (this.arrows.get(arrow.id) ?? this.addArrow(arrow.id)).show(arrow, words, this.handlers.onEdit !== undefined);
         }
+        if (given) this.zoom.reset();
+        if (given || shown() !== earlier || JSON.stringify(pinned) !== JSON.stringify(this.pinned)) this.given = given ?? {};
         this.pinned = pinned;
         this.shrink();
     }
 
     /** Boxes grow with their texts, and keep that height during a run, so that the diagram stays calm. */
     shrink() {
-        this.grid.boxHeight = LEAST_HEIGHT;
+        this.heights.clear();
+        this.noteRoom = 0;
         this.arrange();
     }
 
     /** @param {import('./shapes.js').Moment | undefined} moment */
     showMoment(moment) {
-        const highest = Math.max(...Object.values(moment?.arrows ?? {}).map(({ rate }) => rate)), note = moment?.note;
+        const highest = Math.max(...Object.values(moment?.arrows ?? {}).map(({ rate }) => rate));
         for (const [id, view] of this.boxes) view.showMoment(moment?.boxes[id]);
         for (const [id, view] of this.arrows) view.showMoment(moment?.arrows[id], highest);
-        const words = this.note.textContent;
+        this.runNote = moment?.note ?? null;
+        if ([...this.boxes].some(([id, view]) => view.element.offsetHeight > (this.rects.get(id)?.height ?? 0))) this.arrange();
+        this.showNote();
+    }
+
+    showNote() {
+        const note = this.stepNote ?? this.runNote, words = this.note.textContent;
         write(this.note.children[0], note?.title ?? '');
         write(this.note.children[1], note?.words ?? '');
         this.note.hidden = !note;
-        this.noted = note?.box ?? '';
-        if (this.tallest() > this.grid.boxHeight) this.arrange();
-        else if (words !== this.note.textContent) this.placeNote();
+        if (words !== this.note.textContent) this.placeNote();
+    }
+
+    /** Shows where a followed request is: it travels along the step's arrow, or rests on its box. @param {import('./panel.js').FollowedStep} [step] */
+    showStep(step) {
+        const line = this.arrows.get(step?.arrow ?? '')?.line, box = this.rects.get(step?.box ?? '');
+        const way = line && Array.from({ length: 21 }, (_, part) => along(line, step?.is_back ? 1 - part / 20 : part / 20));
+        const points = way ?? (box ? [{ x: box.x + box.width / 2, y: box.y }] : []), end = points.at(-1);
+        this.highlight(step && [step.box ?? '', step.arrow ?? '']);
+        this.stepNote = step ? { box: step.box ?? '', title: step.words, words: step.time } : null;
+        this.token.hidden = !end;
+        this.token.classList.toggle('is-central', step?.is_central ?? false);
+        if (end) put(this.token, end);
+        if (way && !matchMedia('(prefers-reduced-motion: reduce)').matches) {
+            this.token.animate(way.map(({ x, y }) => ({ left: `${x}px`, top: `${y}px` })), { duration: TRAVEL_MS, easing: 'ease-in-out' });
+        }
+        this.showNote();
     }
 
     /** @param {string | undefined} selected */
@@ -119,42 +160,93 @@ export class Diagram {
 
     /* ---- Places ---- */
 
-    tallest() {
-        return Math.max(...[...this.boxes.values()].map(view => view.element.offsetHeight), LEAST_HEIGHT);
+    /** Whether the page limits the diagram's height. If not, the page scrolls. */
+    isBounded() {
+        return getComputedStyle(this.place).getPropertyValue('--is-bounded') === '1';
     }
 
-    /** Searches again only if the boxes, the arrows or the number of columns have changed. @param {number} columns @param {boolean} isDownward */
-    findCells(columns, isDownward) {
+    /** The arrangement for a link. A narrow screen has one of its own. @returns {Places | undefined} */
+    arrangement() {
+        return this.grid.isDownward || this.boxes.size === 0 ? undefined : this.cells;
+    }
+
+    /**
+     * Searches again only if the boxes, the arrows or the grid have changed. A headline that takes another line changes no grid.
+     * @param {number} across the columns that fit at full size @param {boolean} isDownward
+     */
+    findCells(across, isDownward) {
         const ids = [...this.boxes.keys()], links = [...this.arrows.values()].flatMap(({ arrow }) => arrow ? [{ from: arrow.from, to: arrow.to }] : []);
-        const key = JSON.stringify([ids, links, columns, isDownward, this.pinned]), earlier = columns === this.grid.columns ? this.cells : {};
-        if (key !== this.grid.key) this.cells = layOut(ids, links, { columns, rows: 3, isDownward, pinned: this.pinned, earlier });
-        Object.assign(this.grid, { key, columns });
+        const screen = String([ids.length, across, innerHeight, this.isBounded()]), earlier = isDownward === this.grid.isDownward ? this.cells : {};
+        const { columns, rows } = screen === this.grid.screen ? this.grid
+            : this.isBounded() && !isDownward ? gridFor(ids.length, across, this.place.clientHeight / (LEAST_HEIGHT + 2 * MARGIN)) : { columns: Math.floor(across), rows: 3 };
+        const isGiven = Object.keys(this.given).length === ids.length && ids.every(id => Object.hasOwn(this.given, id));
+        const key = JSON.stringify([ids, links, columns, rows, isDownward, this.pinned, isGiven && this.given]);
+        if (key !== this.grid.key) this.cells = layOut(ids, links, { columns, rows, isDownward, pinned: { ...isGiven && this.given, ...this.pinned }, earlier });
+        Object.assign(this.grid, { screen, key, isDownward, columns, rows });
+    }
+
+    /** For each column or row, the most that one of its boxes needs. @param {0 | 1} axis @param {number} least @param {(view: BoxView, id: string) => number} needs */
+    measure(axis, least, needs) {
+        /** @type {number[]} */
+        const sizes = Array(Math.max(...Object.values(this.cells).map(cell => cell[axis] + 1), 1)).fill(least);
+        for (const [id, view] of this.boxes) sizes[this.cells[id][axis]] = Math.max(sizes[this.cells[id][axis]], needs(view, id));
+        return sizes;
+    }
+
+    /** A long name widens its column, and a long text heightens its row. @param {number} boxWidth @param {boolean} isDownward */
+    sizeBoxes(boxWidth, isDownward) {
+        for (const { element: { style } } of this.boxes.values()) Object.assign(style, { width: 'max-content', minHeight: '' });
+        this.sheet.classList.add('is-measured');
+        const widths = this.measure(0, boxWidth, view => isDownward ? 0 : Math.min(view.element.offsetWidth + 1, MOST_WIDTH));
+        this.sheet.classList.remove('is-measured');
+        for (const [id, view] of this.boxes) view.element.style.width = `${widths[this.cells[id][0]]}px`;
+        for (const [id, view] of this.boxes) this.heights.set(id, Math.max(this.heights.get(id) ?? 0, view.element.offsetHeight));
+        const heights = this.measure(1, Number(getComputedStyle(this.place).getPropertyValue('--least-height')) || LEAST_HEIGHT, (_, id) => this.heights.get(id) ?? 0);
+        for (const [id, view] of this.boxes) view.element.style.minHeight = `${heights[this.cells[id][1]]}px`;
+        return [widths, heights];
     }
 
     arrange() {
-        const width = this.sheet.clientWidth, isDownward = width < NARROW, isCrowded = this.boxes.size > 10;
-        if (width === 0) return; /* hidden */
-        const leastGap = isDownward ? 42 : isCrowded ? 56 : 84, leastWidth = isCrowded ? 152 : 172;
-        this.findCells(isDownward ? 2 : Math.floor((width + leastGap) / (leastWidth + leastGap)), isDownward);
-        const cells = Object.values(this.cells), [columns, rows] = [0, 1].map(axis => Math.max(...cells.map(cell => cell[axis] + 1), 1));
-        const boxWidth = Math.min(Math.floor((width - (columns - 1) * leastGap) / columns), 196);
-        const gapX = columns > 1 ? Math.min((width - columns * boxWidth) / (columns - 1), 150) : leastGap, gapY = isDownward ? 50 : 2 * MARGIN;
+        const room = this.place.clientWidth, isDownward = room < NARROW, isCrowded = this.boxes.size > 10;
+        if (room === 0) return; /* hidden */
+        const leastGap = isDownward ? 42 : isCrowded ? 68 : 84, leastWidth = isDownward ? 0 : isCrowded ? 164 : 172, gapY = isDownward ? 50 : 2 * MARGIN + 4;
+        this.findCells(isDownward ? 2 : (room + leastGap) / (leastWidth + leastGap), isDownward);
         this.place.classList.toggle('is-downward', isDownward);
-        this.sheet.style.setProperty('--box-width', `${boxWidth}px`);
-        this.sheet.style.setProperty('--box-height', `${this.grid.boxHeight}px`);
-        const height = this.tallest(), left = (width - columns * boxWidth - (columns - 1) * gapX) / 2;
-        Object.assign(this.grid, { boxHeight: height, pitchX: boxWidth + gapX, pitchY: height + gapY });
-        this.sheet.style.setProperty('--box-height', `${height}px`);
-        this.sheet.style.height = `${rows * (height + gapY) - gapY + 2 * MARGIN}px`;
+        const columns = Math.max(...Object.values(this.cells).map(cell => cell[0] + 1), 1);
+        const [widths, heights] = this.sizeBoxes(Math.max(Math.min(Math.floor((room - (columns - 1) * leastGap) / columns), 196), leastWidth), isDownward);
+        const before = (/** @type {number[]} */ sizes, /** @type {number} */ count, gap = 0) => sizes.slice(0, count).reduce((sum, size) => sum + size + gap, 0);
+        const gapX = columns > 1 ? Math.max(Math.min((room - before(widths, columns)) / (columns - 1), 150), leastGap) : leastGap;
+        const used = before(widths, columns, gapX) - gapX, width = Math.max(used, room), height = before(heights, heights.length, gapY) - gapY + 2 * MARGIN;
+        Object.assign(this.grid, { pitchX: (used + gapX) / columns, pitchY: (height - 2 * MARGIN + gapY) / heights.length });
+        Object.assign(this.sheet.style, { width: `${width}px`, height: `${height}px` });
+        this.size = { width, height };
         this.rects = new Map(Object.entries(this.cells).map(([id, [column, row]]) => {
-            const x = isDownward && this.isAlone(row) ? (width - boxWidth) / 2 : left + column * this.grid.pitchX;
-            return [id, { x: Math.round(x), y: MARGIN + row * this.grid.pitchY, width: boxWidth, height }];
+            const x = isDownward && this.isAlone(row) ? (width - widths[column]) / 2 : (width - used) / 2 + before(widths, column, gapX);
+            return [id, { x: Math.round(x), y: MARGIN + before(heights, row, gapY), width: widths[column], height: heights[row] }];
         }));
         for (const [id, view] of this.boxes) put(view.element, this.rectOf(id));
         const views = [...this.arrows.values()], ends = views.map(({ arrow }) => /** @type {[Rect, Rect]} */ ([this.rectOf(arrow?.from), this.rectOf(arrow?.to)]));
         route(ends, [...this.rects.values()], { x: gapX, y: gapY, width, isDownward }).forEach((line, index) => views[index].place(line));
         this.placeLabels();
-        this.placeNote();
+        this.fit();
+    }
+
+    /** Asks the page for the height that the sheet needs, and shrinks the sheet to the height that it gets. */
+    fit() {
+        const { place, size } = this, width = place.clientWidth;
+        place.style.setProperty('--height', `${Math.ceil(size.height * Math.min(width / size.width, 1)) + this.noteRoom}px`);
+        this.zoom.fit(size, { width, height: place.clientHeight - this.noteRoom });
+    }
+
+    /** Shows the whole diagram at full size while `work` looks at it. @template T @param {() => T} work */
+    atFullSize(work) {
+        this.zoom.reset();
+        Object.assign(this.place.style, { flex: 'none', width: `${this.size.width}px` });
+        this.fit();
+        const result = work();
+        Object.assign(this.place.style, { flex: '', width: '' });
+        this.fit();
+        return result;
     }
 
     /** @param {string | undefined} id */
@@ -168,44 +260,49 @@ export class Diagram {
         return Object.values(this.cells).filter(cell => cell[1] === row).length === 1 && ![...this.arrows.values()].some(passes);
     }
 
-    /** @param {Rect[]} places */
-    firstFree(places) {
-        const spare = Math.max(this.sheet.offsetTop, 0); /* the sheet is in the middle of its place */
-        const bounds = { x: 0, y: -spare, width: this.sheet.clientWidth, height: this.sheet.clientHeight + 2 * spare };
-        const points = [...this.arrows.values()].flatMap(({ line }) => Array.from({ length: 41 }, (_, step) => along(line, step / 40)));
-        return freePlace(places, this.taken, points, bounds);
+    /** Points along all arrows. */
+    arrowPoints() {
+        return [...this.arrows.values()].flatMap(({ line }) => line.length === 0 ? [] : Array.from({ length: 41 }, (_, step) => along(line, step / 40)));
     }
 
-    /** A label that has no room is left out; the arrow's menu still shows it. */
+    /** Beside its arrow if there is room, and else on it. A label without any room is left out; the arrow's menu still shows it. */
     placeLabels() {
         const views = [...this.arrows.values()], pluses = views.map(({ line }) => along(line, 0.5));
+        const points = this.arrowPoints(), bounds = { x: 0, y: 0, ...this.size };
         this.taken = [...this.rects.values(), ...pluses.map(({ x, y }) => ({ x: x - 11, y: y - 11, width: 22, height: 22 }))];
         for (const { label, line } of views) {
             label.hidden = false;
             const { offsetWidth: width, offsetHeight: height } = label;
-            const found = width > 0 && this.firstFree([0.5, 0.62, 0.38, 0.75, 0.25, 0.87, 0.13].map(share => along(line, share)).flatMap(({ x, y }) =>
-                [[-width / 2, -height - 12], [13, -height / 2], [-width - 13, -height / 2], [-width / 2, 12], [-width - 4, -height - 6], [4, -height - 6],
-                    [-width - 4, 6], [4, 6]].map(([right, down]) => ({ x: x + right, y: y + down, width, height }))));
+            const at = (/** @type {number[][]} */ offsets) => LABEL_SHARES.map(share => along(line, share))
+                .flatMap(({ x, y }) => offsets.map(([right, down]) => ({ x: x + right, y: y + down, width, height })));
+            const beside = at([[-width / 2, -height - 12], [13, -height / 2], [-width - 13, -height / 2], [-width / 2, 12], [-width - 4, -height - 6],
+                [4, -height - 6], [-width - 4, 6], [4, 6]]);
+            const found = width > 0 && (freePlace(beside, this.taken, points, bounds) ?? freePlace([...at([[-width / 2, -height / 2]]), ...beside], this.taken, [], bounds));
             label.hidden = !found;
             if (found) this.taken.push(found);
             if (found) put(label, found);
         }
     }
 
-    /** As near to its box as there is room; or else below the diagram. */
+    /** As near to its box as there is room; or else below the diagram. It keeps its size when the sheet is scaled. */
     placeNote() {
-        const box = this.rects.get(this.noted);
-        this.note.classList.remove('is-below');
-        if (this.note.hidden) return;
-        const { offsetWidth: width, offsetHeight: height } = this.note, places = [];
-        const edges = new Set([...this.rects.values()].map(({ x }) => x));
-        for (const x of [...edges, ...Array.from({ length: this.sheet.clientWidth / 24 }, (_, step) => 24 * step)]) {
-            for (let y = -height - 12; y < this.sheet.clientHeight + 12; y += 12) places.push({ x, y, width, height: height + 16 });
+        const { note, zoom } = this, { clientWidth: room, clientHeight: high } = this.place;
+        note.classList.remove('is-below');
+        if (note.hidden || room === 0) return;
+        const point = (/** @type {{x: number, y: number}} */ { x, y }) => ({ x: zoom.x + x * zoom.scale, y: zoom.y + y * zoom.scale });
+        const scaled = (/** @type {Rect} */ rect) => ({ ...point(rect), width: rect.width * zoom.scale, height: rect.height * zoom.scale });
+        const { offsetWidth: width, offsetHeight: height } = note, places = [], box = this.rects.get((this.stepNote ?? this.runNote)?.box ?? '');
+        const edges = new Set([...this.rects.values()].map(rect => point(rect).x));
+        for (const x of zoom.isZoomed() ? [] : [...edges, ...Array.from({ length: room / 24 }, (_, step) => 24 * step)]) {
+            for (let y = 0; y < high; y += 12) places.push({ x, y, width, height: height + 16 });
         }
-        const far = (/** @type {Rect} */ place) => (box ? distance(middle(place), middle(box)) : 0) + (edges.has(place.x) ? 0 : 60);
-        const found = this.firstFree(places.sort((a, b) => far(a) - far(b)));
-        if (found) put(this.note, { x: found.x + this.sheet.offsetLeft, y: found.y + 8 + this.sheet.offsetTop });
-        else this.note.classList.add('is-below');
+        const far = (/** @type {Rect} */ place) => (box ? distance(middle(place), middle(scaled(box))) : 0) + (edges.has(place.x) ? 0 : 60);
+        const found = freePlace(places.sort((a, b) => far(a) - far(b)), this.taken.map(scaled), this.arrowPoints().map(point), { x: 0, y: 0, width: room, height: high });
+        note.classList.toggle('is-below', !found);
+        if (found) put(note, { x: found.x, y: found.y + 8 });
+        if (found || zoom.isZoomed() || note.offsetHeight <= this.noteRoom) return;
+        this.noteRoom = note.offsetHeight;
+        this.fit();
     }
 
     /* ---- What the user does ---- */
@@ -228,7 +325,7 @@ export class Diagram {
         view.element.onpointerdown = press => {
             if (press.button !== 0) return;
             if (press.target === view.port) this.dragArrow(press, id);
-            else if (onMove && press.pointerType !== 'touch') this.dragBox(press, id); /* a finger scrolls the page */
+            else if (onMove && (press.pointerType !== 'touch' || (press.isPrimary && this.isBounded() && !this.zoom.isZoomed()))) this.dragBox(press, id);
         };
         view.name.onkeydown = event => {
             if (!event.shiftKey || !(event.key in STEPS)) return;
@@ -259,7 +356,7 @@ export class Diagram {
         const from = this.cells[id], to = [from[0] + right, from[1] + down];
         const moved = Object.entries(this.cells).map(([other, cell]) => ({ other, cell: other === id ? to : String(cell) === String(to) ? from : cell }));
         const [left, top] = [0, 1].map(axis => Math.min(...moved.map(({ cell }) => cell[axis])));
-        if ((right === 0 && down === 0) || this.place.classList.contains('is-downward') || moved.some(({ cell }) => cell[0] - left >= this.grid.columns)) return;
+        if ((right === 0 && down === 0) || this.place.classList.contains('is-downward') || moved.some(({ cell }) => cell[0] - left >= MOST_COLUMNS)) return;
         this.handlers.onMove?.(Object.fromEntries(moved.map(({ other, cell }) => [other, [cell[0] - left, cell[1] - top]])));
     }
 
@@ -267,7 +364,8 @@ export class Diagram {
     dragBox(press, id) {
         const { classList, style } = /** @type {BoxView} */ (this.boxes.get(id)).element;
         let right = 0, down = 0;
-        drag(press, (x, y) => {
+        drag(press, (...moved) => {
+            const x = moved[0] / this.zoom.scale, y = moved[1] / this.zoom.scale;
             classList.add('is-dragged');
             style.translate = `${x}px ${y}px`;
             [right, down] = [Math.round(x / this.grid.pitchX), Math.round(y / this.grid.pitchY)];
@@ -284,10 +382,10 @@ export class Diagram {
         const offered = this.connections(this.boxes.get(from)?.box).map(({ edit }) => edit?.to);
         /** @type {string | undefined} */
         let to;
-        drag(press, (_x, _y, { clientX, clientY }) => {
-            const origin = this.sheet.getBoundingClientRect();
+        drag(press, (_x, _y, event) => {
+            const { clientX, clientY } = event, end = this.zoom.onSheet(event);
             to = /** @type {HTMLElement | null | undefined} */ (document.elementFromPoint(clientX, clientY)?.closest('.box'))?.dataset.id;
-            line.setAttribute('d', `M${start.x} ${start.y}L${clientX - origin.x} ${clientY - origin.y}`);
+            line.setAttribute('d', `M${start.x} ${start.y}L${end.x} ${end.y}`);
             this.lines.append(line);
             this.highlight(offered.includes(to) ? [from, to] : offered);
         }, isDropped => {

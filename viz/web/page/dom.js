@@ -3,10 +3,21 @@
 /** @template {HTMLElement} T @param {string} id @returns {T} */
 export const $ = id => /** @type {T} */ (document.getElementById(id));
 
+const QUANTITY = /(\d[\d,.]*[kM]?(?: (?:[nuµm]?s|min|h|[KMG]?i?B)\b|\/s\b))/;
+
+/** A text in which no line ends between a number and its unit. Its letters stay as they are. @template T @param {T} text */
+function unbroken(text) {
+    const parts = typeof text === 'string' ? text.split(QUANTITY) : [];
+    if (parts.length < 2) return text;
+    const whole = document.createElement('data'); /* one element, because its parent may lay out each child on its own */
+    whole.append(...parts.map((part, index) => index % 2 === 0 ? part : Object.assign(document.createElement('data'), { textContent: part })));
+    return whole;
+}
+
 /** @param {string} name @param {string} [text] @param {string} [look] its classes */
 export function element(name, text, look) {
     const made = document.createElement(name);
-    if (text !== undefined) made.textContent = text;
+    if (text !== undefined) made.append(unbroken(text));
     if (look) made.className = look;
     return made;
 }
@@ -14,7 +25,7 @@ export function element(name, text, look) {
 /** An element around others. @param {string} name @param {string} look @param {(Node | string)[]} children */
 export function group(name, look, ...children) {
     const made = element(name, undefined, look);
-    made.append(...children);
+    made.append(...children.map(unbroken));
     return made;
 }
 
@@ -39,7 +50,7 @@ export function shape(name, attributes = {}) {
 
 /** Changes a text only if it differs, so that screen readers do not repeat it. @param {Element} place @param {string} text */
 export function write(place, text) {
-    if (place.textContent !== text) place.textContent = text;
+    if (place.textContent !== text) place.replaceChildren(...text ? [unbroken(text)] : []);
 }
 
 /** @param {string} words */
@@ -53,7 +64,7 @@ export const capital = words => words.charAt(0).toUpperCase() + words.slice(1);
 export function refill(place, children) {
     const [focused, pressed] = [':focus', 'button:active'].map(state => place.querySelector(`${state}[data-key]`)?.getAttribute('data-key'));
     const find = (/** @type {string | null | undefined} */ key) => /** @type {HTMLElement | null} */ (key ? place.querySelector(`[data-key="${CSS.escape(key)}"]`) : null);
-    place.replaceChildren(...children);
+    place.replaceChildren(...children.map(unbroken));
     find(focused)?.focus({ preventScroll: true });
     const button = find(pressed), pressing = new AbortController();
     if (!button) return;

@@ -1,4 +1,4 @@
-/** Follows a pointer from a press to its release. A short movement stays a click. */
+/** Follows a pointer from a press to its release. A short movement stays a click, and a second finger cancels the drag. */
 
 const LEAST_MOVE = 6;
 
@@ -24,6 +24,7 @@ export function drag(press, onMove, onEnd) {
         hasMoved ||= Math.hypot(x, y) >= LEAST_MOVE;
         if (hasMoved) onMove(x, y, event);
     }, { signal });
+    addEventListener('pointerdown', ({ pointerId }) => { if (pointerId !== press.pointerId) end(false); }, { signal });
     addEventListener('pointerup', () => end(true), { signal });
     addEventListener('pointercancel', () => end(false), { signal });
     addEventListener('keydown', event => { if (event.key === 'Escape') end(false); }, { signal });

@@ -51,7 +51,7 @@ export class Headline {
         const { onFollow, onEdit } = this.handlers;
         const follow = onFollow && canFollow ? [' ', keyed('follow', button(tone === 'bad' ? 'Follow one of them' : 'Follow one request', onFollow, 'link'))] : [];
         const add = onEdit && newGoals.length > 0 ? [keyed('add', actionButton({ label: '+ Goal', menu: newGoals }, onEdit, 'quiet'))] : [];
-        if (this.sentence.textContent !== lead + rest) this.sentence.replaceChildren(element('span', lead, TONES[tone]), rest);
+        if (this.sentence.textContent !== lead + rest) refill(this.sentence, [element('span', lead, TONES[tone]), rest]);
         refill(this.cause, [cause ?? '', ...follow]);
         refill(this.goals, [...goals.filter(goal => goal.is_wish).map(goal => this.goal(goal)), ...add]);
         write(this.change, change?.words ?? '');

@@ -1,6 +1,6 @@
 /**
  * Puts the boxes of a diagram on a grid with a given number of columns. Layered layouts grow as wide as the longest chain of
- * calls; this one folds the chain, so that text keeps its size on any screen. It searches by simulated annealing.
+ * calls; this one folds the chain, so that text stays large on any screen. It searches by simulated annealing.
  */
 
 /**
@@ -9,7 +9,7 @@
  *
  * @typedef {object} Room
  * @property {number} columns
- * @property {number} rows that are visible without scrolling
+ * @property {number} rows that fit without making the diagram smaller
  * @property {boolean} isDownward requests flow from top to bottom instead of from left to right
  * @property {Places} pinned boxes that the user has placed
  * @property {Places} earlier where boxes were before the last change; they move only for a reason
@@ -17,6 +17,19 @@
 
 const WORK = 1.2e7; /* limits the steps times the cost of a step, so that large designs take no longer */
 const MOST_STEPS = 3000, TRIES = 4;
+const CELLS_PER_BOX = 1.2; /* a fuller grid has long arrows */
+export const MOST_COLUMNS = 16;
+
+/**
+ * The fewest columns with which the boxes fit into a screen. More columns make the diagram smaller, so that more rows fit, too.
+ * @param {number} count of boxes @param {number} across the columns that fit at full size @param {number} down likewise, the rows
+ */
+export function gridFor(count, across, down) {
+    for (let columns = Math.max(Math.floor(across), 1); ; columns++) {
+        const rows = Math.max(Math.floor(down * Math.max(columns / across, 1) + 0.3), 2);
+        if (columns * rows >= CELLS_PER_BOX * count || columns >= MOST_COLUMNS) return { columns, rows };
+    }
+}
 
 /** Whether two lines cross. @param {Cell} a @param {Cell} b @param {Cell} c @param {Cell} d */
 function crosses(a, b, c, d) {
@@ -79,19 +92,20 @@ function firstCells(pinned, columns) {
 export function layOut(ids, links, room) {
     const cellIn = (/** @type {Places} */ places) => ids.map(id => Object.hasOwn(places, id) ? places[id] : undefined);
     const wanted = cellIn(room.pinned), known = wanted.filter(cell => cell !== undefined);
-    const isPinnable = !room.isDownward && known.every(([column]) => column < room.columns) && new Set(known.map(String)).size === known.length;
+    const isPinnable = !room.isDownward && known.every(([column]) => column < MOST_COLUMNS) && new Set(known.map(String)).size === known.length;
     const pinned = isPinnable ? wanted : ids.map(() => undefined), earlier = cellIn(room.earlier);
+    const columns = Math.max(room.columns, ...pinned.map(cell => cell ? cell[0] + 1 : 0));
     const arrows = links.map(({ from, to }) => /** @type {[number, number]} */ ([ids.indexOf(from), ids.indexOf(to)]))
         .filter(([from, to]) => from >= 0 && to >= 0 && from !== to);
     const isSource = ids.map((_, index) => arrows.some(([from]) => from === index) && !arrows.some(([, to]) => to === index));
     const loose = [...ids.keys()].filter(index => !pinned[index]), draw = draws(), pick = (/** @type {number} */ count) => Math.floor(draw() * count);
-    let best = firstCells(pinned, room.columns), lowest = cost(best, arrows, room, earlier, isSource);
+    let best = firstCells(pinned, columns), lowest = cost(best, arrows, room, earlier, isSource);
     const rows = Math.max(...best.map(cell => cell[1] + 1), 1) + 2;
     const steps = Math.min(MOST_STEPS, 100 * loose.length ** 2, WORK / TRIES / (arrows.length ** 2 + ids.length + 1));
     for (let round = 0; round < TRIES; round++) {
         let cells = best, now = lowest;
         for (let step = 0; step < steps; step++) {
-            const moved = loose[pick(loose.length)], to = /** @type {Cell} */ ([pick(room.columns), pick(rows)]);
+            const moved = loose[pick(loose.length)], to = /** @type {Cell} */ ([pick(columns), pick(rows)]);
             const other = cells.findIndex(cell => cell[0] === to[0] && cell[1] === to[1]), next = [...cells];
             if (other >= 0 && pinned[other]) continue;
             if (other >= 0) next[other] = cells[moved];

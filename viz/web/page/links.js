@@ -8,7 +8,8 @@ import { pack, unpack } from './packing.js';
  * @property {string[]} [sets]
  * @property {string} [seed]
  * @property {number} [at] the moment, in seconds
- * @property {import('./layout.js').Places} [places]
+ * @property {import('./layout.js').Places} [places] of the boxes that the user has moved
+ * @property {import('./layout.js').Places} [cells] where all boxes were shown
  * @property {number[]} [choices] the options chosen in a challenge
  * @property {string} [program]
  */
@@ -36,9 +37,9 @@ function isLink(link) {
     const isText = (/** @type {unknown} */ one) => typeof one === 'string';
     const isList = (/** @type {unknown} */ list, /** @type {(one: any) => boolean} */ is) => Array.isArray(list) && list.every(is);
     const isIndex = (/** @type {number} */ one) => Number.isInteger(one) && one >= 0 && one < 1000;
-    const { path, text = '', sets = [], seed = '', at = 0, places = {}, choices = [], program = '' } = link;
+    const { path, text = '', sets = [], seed = '', at = 0, places = {}, cells = {}, choices = [], program = '' } = link;
     return [path, text, seed, program].every(isText) && /^\d*$/.test(seed) && isList(sets, isText) && Number.isFinite(at)
-        && isList(choices, isIndex) && Object.values(places).every(cell => isList(cell, isIndex) && cell.length === 2);
+        && isList(choices, isIndex) && [places, cells].flatMap(Object.values).every(cell => isList(cell, isIndex) && cell.length === 2);
 }
 
 /** Throws an error with words for the reader if the link cannot be opened. @param {string} hash @returns {Promise<Link>} */

@@ -40,7 +40,7 @@ class Page {
         const session = this.session = new Session();
         this.player = new Player(session);
         this.bench = new Workbench(session, {
-            diagram: $('diagram'), panel: $('panel'), add: $('add'), headline: $('headline'), timeline: $('timeline'), status: $('status'),
+            diagram: $('diagram'), panel: $('panel'), add: $('add'), zoom: $('zoom'), headline: $('headline'), timeline: $('timeline'), status: $('status'),
         }, box => this.player.open(box));
         this.question = new Question(session, edit => this.bench.edit(edit));
         this.text = new TextView(session);
@@ -149,6 +149,7 @@ class Page {
         const text = link.text ?? (own === undefined ? await this.session.desk.text('design_new') : files[own]);
         const { sets = [], seed = '', places = {}, at } = link;
         this.opened = text;
+        this.bench.arrangement = link.cells ?? {};
         /** @type {HTMLSelectElement} */ ($('scenarios')).value = path;
         this.programming.receive(link.program);
         this.question.open(own === undefined ? undefined : files[own]);
@@ -156,6 +157,7 @@ class Page {
         const practice = challenge === undefined ? undefined : await Practice.read(this.session, challenges, path, challenge);
         this.practice?.close();
         this.practice = practice;
+        this.bench.diagram.optional = practice?.optional ?? [];
         if (practice) {
             this.session.forgetRun();
             this.showAs(practice.isDrawn ? 'design' : 'practice');
@@ -180,7 +182,7 @@ class Page {
     async keepChanges() {
         const { undos, redos, design } = this.session;
         if (undos.length + redos.length === 0 || this.practice?.link()) return;
-        const address = await writeLink({ ...design, program: this.programming.forLink() });
+        const address = await writeLink({ ...design, cells: this.bench.diagram.arrangement(), program: this.programming.forLink() });
         if (design === this.session.design) history.replaceState(null, '', address);
     }
 
@@ -204,7 +206,7 @@ class Page {
     /** @returns {Promise<Link>} */
     async link() {
         await this.session.queue;
-        const shown = { ...this.session.design, at: Number(this.session.clock.at.toFixed(6)), program: this.programming.forLink() };
+        const shown = { ...this.session.design, cells: this.bench.diagram.arrangement(), at: Number(this.session.clock.at.toFixed(6)), program: this.programming.forLink() };
         const chosen = this.practice?.link();
         if (chosen && $('bench').hidden) return chosen;
         return { ...shown, at: this.session.run || chosen ? shown.at : undefined, choices: chosen?.choices };
@@ -228,7 +230,7 @@ class Page {
 
     async savePicture() {
         const parts = [$('headline'), $('diagram')].filter(part => part.offsetWidth > 0);
-        download(`${this.fileName().replace(/\.\w+$/, '')}.png`, await pictureOf(parts));
+        download(`${this.fileName().replace(/\.\w+$/, '')}.png`, await this.bench.diagram.atFullSize(() => pictureOf(parts)));
     }
 }
 

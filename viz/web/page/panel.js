@@ -9,7 +9,7 @@ import { actionButton } from './menu.js';
  * @typedef {import('./shapes.js').Outline} Outline
  * @typedef {import('./menu.js').Action} Action
  * @typedef {import('./menu.js').Edit} Edit
- * @typedef {{at: number, time: string, words: string, box: string | null, arrow: string | null, is_central: boolean}} FollowedStep
+ * @typedef {{at: number, time: string, words: string, box: string | null, arrow: string | null, is_back: boolean, is_central: boolean}} FollowedStep
  * @typedef {{title: string, left_out: number, steps: FollowedStep[]}} Followed
  * @typedef {{box?: string, arrow?: string, goal?: number, followed?: Followed}} Subject {} is the whole design
  *
@@ -158,13 +158,17 @@ export class Panel {
     /** @param {Followed} followed */
     ofFollowed({ title, steps, left_out: leftOut }) {
         return [this.head(title), group('ol', 'followed', ...steps.map(step => {
-            const row = button('', self => {
-                for (const other of this.place.querySelectorAll('.followed button')) other.ariaCurrent = other === self ? 'step' : null;
-                this.handlers.onStep(step);
-            }, step.is_central ? 'step is-central' : 'step');
+            const row = button('', () => this.handlers.onStep(step), step.is_central ? 'step is-central' : 'step');
             row.append(element('span', step.time, 'time'), element('span', step.words, 'words'));
             return group('li', '', row);
         })), element('p', leftOut > 0 ? `${leftOut} more are left out.` : '', 'soft')];
+    }
+
+    /** @param {number} index of the followed request's step that the diagram shows */
+    markStep(index) {
+        const rows = [...this.place.querySelectorAll('.followed button')];
+        rows.forEach((row, place) => { row.ariaCurrent = place === index ? 'step' : null; });
+        rows[index]?.scrollIntoView({ block: 'nearest' });
     }
 
     /** @param {Outline} outline */

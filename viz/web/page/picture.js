@@ -1,7 +1,7 @@
 /** Paints a part of the page as a PNG file: its text, its boxes and its arrows, where the browser has put them. */
 
 const SCALE = 2, MARGIN = 28;
-const LEFT_OUT = '.port, .plus, .open, .link, .change, [aria-haspopup].quiet, .target';
+const LEFT_OUT = '.port, .plus, .open, .link, .change, [aria-haspopup].quiet, .target, .token';
 
 /** @typedef {CanvasRenderingContext2D} Context */
 

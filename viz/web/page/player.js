@@ -7,6 +7,7 @@ const SPECIAL_KEYS = /** @type {Record<string, string>} */ ({
     ArrowRight: 'FORTH', ArrowLeft: 'BACK', ArrowUp: 'CAUSE', ArrowDown: 'EFFECT', F1: 'HELP',
     Enter: 'ENTER', Backspace: 'ERASE', Delete: 'ERASE', Escape: 'ESCAPE',
 });
+const LEAST_HEIGHT = 300, MOST_HEIGHT = 630;
 const darkness = matchMedia('(prefers-color-scheme: dark)');
 
 export class Player {
@@ -28,6 +29,9 @@ export class Player {
         $('close-player').onclick = () => this.close();
         darkness.addEventListener('change', () => this.fit());
         new ResizeObserver(() => this.fit()).observe($('screen'));
+        const neighbours = new ResizeObserver(() => requestAnimationFrame(() => this.takeRoom()));
+        for (const part of [$('bench'), $('timeline')]) neighbours.observe(part);
+        addEventListener('resize', () => this.takeRoom());
         session.on('clock', () => { if (session.run?.engine === this.engine) this.followClock(); });
         session.on('run', () => {
             $('why').hidden = !session.run?.about.hasFailure;
@@ -96,6 +100,13 @@ export class Player {
         this.engine = engine;
         engine.onNews = news => this.hear(engine, design, news);
         engine.ask('attach', { canvas, above }, [canvas, above]).catch(() => {});
+    }
+
+    /** On a page that scrolls, the player is as high as the first screen allows, with the timeline below it. */
+    takeRoom() {
+        const room = innerHeight - ($('screen').getBoundingClientRect().top + scrollY) - $('timeline').offsetHeight;
+        const isPhone = matchMedia('(max-width: 760px)').matches; /* as in bench.css */
+        $('screen').style.setProperty('--screen-height', isPhone ? '' : `${Math.floor(Math.min(Math.max(room, LEAST_HEIGHT), MOST_HEIGHT))}px`);
     }
 
     fit() {

@@ -1,6 +1,6 @@
 /**
  * A scenario that asks a question: a guess, the written answer, and sliders. The written answer holds only for the scenario
- * as its author wrote it. After any change, the headline and the comparison with the run before take its place.
+ * as its author wrote it. After any change, the number that the question asks for takes its place, with the headline below it.
  */
 import { showControls } from './controls.js';
 import { $, capital, element, group, write } from './dom.js';
@@ -11,7 +11,7 @@ import { movedTable } from './headline.js';
  * @property {string} title
  * @property {string} question
  * @property {string} answer
- * @property {{label: string, form: string} | null} guess the metric that it asks for, and how to write its values
+ * @property {{label: string, value: string, form: string} | null} guess the metric that it asks for, its value, and how to write its values
  * @property {boolean} hasProgram
  * @property {string} stage the box whose protocol it is about, if that has a stage; or ''
  * @property {boolean} hasFailure
@@ -36,6 +36,8 @@ export class Question {
         /** @type {string | undefined} the text as its author wrote it; undefined: it came with a link, and may differ */
         this.original = undefined;
         this.isAnswered = false;
+        /** @type {About['guess']} of the scenario as written */
+        this.firstFigure = null;
         this.controlled = ''; /* the text that the controls belong to */
         $('controls').onsubmit = event => event.preventDefault();
         $('reset').onclick = () => session.change({ text: this.original ?? session.design.text, sets: [], seed: '' });
@@ -53,7 +55,7 @@ export class Question {
 
     /** @param {string | undefined} original */
     open(original) {
-        Object.assign(this, { original, isAnswered: false, controlled: '' });
+        Object.assign(this, { original, isAnswered: location.hash === '#answer', firstFigure: null, controlled: '' });
         /** @type {HTMLInputElement} */ ($('guessed')).value = '';
         for (const id of ['compared', 'guess-note', 'controls']) $(id).replaceChildren();
     }
@@ -82,12 +84,22 @@ export class Question {
         const isAsked = isWritten && !this.isAnswered && !about.hasProgram && about.question !== '' && about.guess !== null;
         if (this.session.undos.length > 0) this.isAnswered = true;
         $('guess').hidden = !isAsked;
-        $('answer').hidden = isAsked || !(isWritten || about?.hasProgram);
+        if (isWritten) this.firstFigure = about.guess;
+        const figure = about?.question && !about.hasProgram && !this.isAsWritten() && !this.session.outline?.problems.some(one => !one.is_warning) ? about.guess : null;
+        $('answer').hidden = isAsked || !(isWritten || about?.hasProgram || figure);
+        document.body.classList.toggle('has-figure', figure !== null);
         $('compared').hidden = isAsked || !isWritten;
         $('reset').hidden = this.original === undefined ? this.session.design.sets.length === 0 : this.isAsWritten();
         document.body.classList.toggle('has-answer', isWritten || about?.hasProgram === true);
         if (about?.hasProgram) this.showChecks(about);
+        else if (figure) this.showFigure(figure);
         else write($('answer'), isWritten ? about.answer : '');
+    }
+
+    /** @param {NonNullable<About['guess']>} figure */
+    showFigure({ label, value }) {
+        const first = this.firstFigure, hasMoved = first?.label === label && first.value !== value;
+        $('answer').replaceChildren(`${capital(label)}: `, element('b', value), element('span', hasMoved ? `, instead of ${first.value}` : '', 'soft'));
     }
 
     /** The verdict of each check on a program, regardless of the scenario's expectations. @param {About} about */

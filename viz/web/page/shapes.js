@@ -44,8 +44,8 @@
  * @property {Field | null} load
  * @property {Field | null} length
  *
- * @typedef {{label: string, kind: string, values: (number | null)[], before: (number | null)[] | null, most?: number, most_words?: string,
- *     stale?: number[], summary?: string, ends?: number}} Lane
+ * @typedef {{label: string, kind: string, values: (number | null)[], before: (number | null)[] | null, words: string[], most?: number,
+ *     scale?: string, gap?: string, partial?: boolean[], stale?: number[], summary?: string, ends?: number}} Lane
  * @typedef {{words: string, tone: string, moved: {label: string, before: string, after: string, tone: string}[]}} Change
  *
  * @typedef {object} Board A run as a whole.
@@ -59,6 +59,8 @@
  * @property {{from: number, to: number, speed: number}[]} pace
  * @property {{from: number, to: number, words: string}[]} bands
  * @property {Lane[]} lanes
+ * @property {string[]} slices
+ * @property {{at: number, words: string}[][]} axes
  * @property {Record<string, {time: string, bar: number, note: string}>} steps
  *
  * @typedef {{lead: string, rest: string, tone: string, cause: string, text: string | null, error?: string}} Finding A search's result.

@@ -1,9 +1,11 @@
-/** The run over time: a few lanes, the faults as bands, and a playhead that is also a slider. */
+/** The run over time: a few lanes, the faults as bands, an axis, and a playhead that is also a slider. */
 import { button, element, group, shape, write } from './dom.js';
 
 /** @typedef {import('./shapes.js').Lane} Lane */
 
 const LANE = 30, WIDTH = 1000, SLIDER_STEPS = 200, LONGEST_GAP = 8;
+const TICK_ROOM = 64; /* pixels from one tick to the next */
+const GAP_ROOM = 0.1; /* the share of the width that the words in a gap need */
 const SUMMARY_ROOM = 0.25; /* the share of the width that the words after a side's strip need */
 
 /** Few requests leave some slices without a value. A short gap takes the value before it. @param {(number | null)[]} values */
@@ -31,15 +33,26 @@ function strip({ values, stale = [] }, top) {
     })];
 }
 
-/** The run before is a thin line on the same scale. @param {Lane} lane @param {number} top */
-function lines({ values, before, most }, top) {
+/**
+ * The run before is a thin line on the same scale. Where a value leaves out requests that failed, the line is marked, and no gap is
+ * bridged. @param {Lane} lane @param {number} top
+ */
+function lines({ values, before, most, partial = [] }, top) {
     /** @param {(number | null)[]} row @param {string} look */
     const line = (row, look) => shape('path', {
         class: look,
         d: row.map((value, index) => value === null ? ''
-            : `${(row[index - 1] ?? null) === null ? 'M' : 'L'}${(index + 0.5) * WIDTH / values.length} ${top + LANE - 3 - (LANE - 9) * value / (most || 1)}`).join(''),
+            : `${(row[index - 1] ?? null) === null ? 'M' : 'L'}${(index + 0.5) * WIDTH / values.length} ${top + LANE - 3 - (LANE - 9) * value / (most || 1)}h0`).join(''),
     });
-    return [line(bridged(before ?? []), 'line before'), line(bridged(values), 'line')];
+    return [shape('path', { class: 'line zero', d: `M0 ${top + LANE - 3}H${WIDTH}` }), line(bridged(before ?? []), 'line before'),
+        line(bridged(values).map((value, index) => partial[index] ? null : value), 'line'),
+        line(values.map((value, index) => partial[index] ? value : null), 'line partial')];
+}
+
+/** The runs of slices without a value, as shares of the whole run. @param {(number | null)[]} values */
+function gapsOf(values) {
+    const marks = bridged(values).map(value => value === null ? '-' : 'x').join('');
+    return [...marks.matchAll(/-+/g)].map(({ index, 0: { length } }) => [index / values.length, (index + length) / values.length]);
 }
 
 export class Timeline {
@@ -55,16 +68,32 @@ export class Timeline {
         this.bands = element('div', undefined, 'bands');
         this.lanes = shape('svg', { preserveAspectRatio: 'none', 'aria-hidden': 'true' });
         this.summaries = element('div', undefined, 'summaries soft');
+        this.gaps = element('div', undefined, 'gaps soft');
+        this.axis = element('div', undefined, 'axis soft');
         this.head = element('div', undefined, 'playhead');
+        this.pointed = element('div', undefined, 'pointed'); /* a line below the pointer, with the values there */
+        this.pointed.hidden = true;
+        this.pointed.ariaHidden = this.axis.ariaHidden = 'true';
+        /** @type {import('./shapes.js').Board | undefined} */
+        this.board = undefined;
         this.slider = document.createElement('input');
         Object.assign(this.slider, { type: 'range', max: SLIDER_STEPS, ariaLabel: 'The moment' });
         this.slider.oninput = () => clock.seek(this.from + Number(this.slider.value) / SLIDER_STEPS * (clock.timing.duration - this.from));
-        this.slider.onpointerdown = () => clock.hold('slider', true);
+        this.slider.onpointerdown = event => {
+            clock.hold('slider', true);
+            this.point(event);
+        };
+        this.slider.onpointermove = event => this.point(event);
+        this.slider.onpointerleave = ({ pointerType }) => { this.pointed.hidden ||= pointerType !== 'touch'; }; /* a finger has covered the place */
+        addEventListener('pointerdown', ({ target }) => { this.pointed.hidden ||= target !== this.slider; });
         this.slider.onpointerup = this.slider.onpointercancel = () => clock.hold('slider', false);
         place.classList.add('timeline');
         place.append(group('div', 'bar', this.play, this.now, this.length, this.tools), this.labels,
-            group('div', 'lanes', this.bands, this.lanes, this.summaries, this.head, this.slider));
-        new ResizeObserver(() => this.fitBands()).observe(this.bands);
+            group('div', 'lanes', this.bands, this.lanes, this.summaries, this.gaps, this.axis, this.head, this.pointed, this.slider));
+        new ResizeObserver(() => {
+            this.fitBands();
+            this.showAxis();
+        }).observe(this.bands);
     }
 
     /** @param {import('./shapes.js').Board | undefined} board */
@@ -73,8 +102,15 @@ export class Timeline {
         this.from = Math.min(begins, opening, ...bands.map(band => band.from));
         const percent = (/** @type {number} */ seconds) => `${100 * seconds / (duration - this.from)}%`, left = WIDTH * this.from / duration;
         write(this.length, board ? `of ${board.length}` : '');
-        this.labels.replaceChildren(...lanes.map(({ label, summary, most_words: most }) =>
-            Object.assign(element('span', label), { title: summary ?? (most ? `up to ${most}` : '') })));
+        this.board = board;
+        this.pointed.hidden = true;
+        this.labels.replaceChildren(...lanes.map(({ label, summary = '', scale = '' }) =>
+            Object.assign(group('span', '', label, element('small', scale)), { title: summary })));
+        this.gaps.replaceChildren(...lanes.map(({ values, gap }) => group('div', '', ...!gap ? [] : gapsOf(values).flatMap(([start, end]) => {
+            const from = Math.max(start * duration - this.from, 0), length = end * duration - this.from - from, words = element('span', gap);
+            Object.assign(words.style, { left: percent(from), width: percent(length) });
+            return length / (duration - this.from) >= GAP_ROOM ? [words] : [];
+        }))));
         this.lanes.parentElement?.style.setProperty('--lanes', String(lanes.length));
         this.lanes.setAttribute('viewBox', `${left} 0 ${WIDTH - left} ${Math.max(lanes.length, 1) * LANE}`);
         this.lanes.replaceChildren(...lanes.flatMap((lane, index) => (lane.kind === 'strip' ? strip : lines)(lane, index * LANE)));
@@ -90,7 +126,35 @@ export class Timeline {
         }));
         this.play.disabled = this.slider.disabled = !board;
         this.fitBands();
+        this.showAxis();
         this.showClock();
+    }
+
+    /** The left edge says when it is. The other ticks are those of the finest step that has room. */
+    showAxis() {
+        const { duration = 1, axes = [], slices = [] } = this.board ?? {}, width = this.axis.clientWidth, pixels = width / (duration - this.from);
+        const ticks = axes.find(([first, second]) => second && (second.at - first.at) * pixels >= TICK_ROOM) ?? [];
+        const first = { at: this.from, words: slices[Math.floor(this.from / duration * slices.length + 1e-6)] };
+        this.axis.replaceChildren(...[first, ...ticks.filter(({ at }) => (at - this.from) * pixels >= 0.9 * TICK_ROOM)].flatMap(({ at, words }) => {
+            const tick = element('span', words, at === this.from ? 'is-first' : (duration - at) * pixels < TICK_ROOM / 3 ? 'is-last' : '');
+            tick.style.left = `${(at - this.from) * pixels}px`;
+            return words ? [tick] : [];
+        }));
+    }
+
+    /** Shows the values of the slice below the pointer. @param {PointerEvent} event */
+    point({ clientX }) {
+        if (!this.board) return;
+        const { duration, slices, lanes, bands } = this.board, { left, width } = this.bands.getBoundingClientRect();
+        const share = Math.min(Math.max((clientX - left) / width, 0), 1), at = this.from + share * (duration - this.from);
+        const slice = Math.min(Math.floor(at / duration * slices.length), slices.length - 1);
+        const card = group('div', '', element('b', slices[slice]),
+            ...bands.filter(({ from, to }) => from <= at && at <= to).slice(0, 3).map(({ words }) => element('p', words, 'soft')),
+            ...lanes.filter(({ words }) => words[slice]).map(({ label, words }) => group('p', '', element('span', label, 'soft'), ` ${words[slice]}`)));
+        this.pointed.replaceChildren(card);
+        this.pointed.hidden = false;
+        this.pointed.style.left = `${100 * share}%`;
+        card.style.left = `${Math.min(Math.max(-card.offsetWidth / 2, 8 - left - share * width), (1 - share) * width - card.offsetWidth)}px`;
     }
 
     /** A band's words are shown whole or not at all. */

@@ -1,7 +1,9 @@
 /** Connects a session with a diagram, and with whichever other parts a page has. */
 import { Diagram } from './diagram.js';
-import { button, element, group, keyed, refill, write } from './dom.js';
+import { button, element, group, keyed, refill } from './dom.js';
+import { Following } from './following.js';
 import { Headline } from './headline.js';
+import { LoadSlider } from './load.js';
 import { actionButton } from './menu.js';
 import { Panel } from './panel.js';
 import { Status } from './status.js';
@@ -14,6 +16,7 @@ import { Timeline } from './timeline.js';
  * @property {HTMLElement} diagram
  * @property {HTMLElement} [panel] without it, the design can be broken, but not edited
  * @property {HTMLElement} [add] for the buttons that add boxes
+ * @property {HTMLElement} [zoom] for the buttons that zoom the diagram
  * @property {HTMLElement} [headline]
  * @property {HTMLElement} [timeline]
  * @property {HTMLElement} [status]
@@ -44,11 +47,16 @@ export class Workbench {
         /** @type {unknown[]} what the headline was made from */
         this.headlined = [];
         this.diagram = new Diagram(places.diagram, { ...editing, onFault, onOpen });
+        /** @type {import('./layout.js').Places} the arrangement for the next design that is opened */
+        this.arrangement = {};
+        places.zoom?.append(...this.diagram.zoom.buttons);
+        this.following = new Following(session.clock, (step, index) => this.showStep(step, index));
+        this.load = new LoadSlider(onEdit);
         this.headline = places.headline && new Headline(places.headline, { ...editing });
         this.timeline = places.timeline && new Timeline(places.timeline, session.clock);
         this.status = places.status && new Status(places.status, session);
         this.panel = places.panel && new Panel(places.panel, {
-            onEdit, onFault, onOpen, onSet: edit => this.set(edit), onClose: () => this.close(), onStep: step => this.showStep(step),
+            onEdit, onFault, onOpen, onSet: edit => this.set(edit), onClose: () => this.close(), onStep: step => this.following.stopAt(step),
         });
         places.panel?.addEventListener('keydown', ({ key }) => { if (key === 'Escape') this.close(); });
         session.on('design', () => this.showDesign());
@@ -72,7 +80,7 @@ export class Workbench {
         const hasOtherGoals = this.subject.goal !== undefined && outline.goals.length !== this.panel?.outline?.goals.length;
         if (isNew || hasOtherGoals || this.subject.followed) this.subject = {};
         this.places.diagram.inert = isBroken;
-        if (isNew || !isBroken) this.diagram.show(outline, design.places);
+        if (isNew || !isBroken) this.diagram.show(outline, design.places, isNew ? this.arrangement : undefined);
         this.diagram.showMoment(this.session.moment);
         this.choose(this.subject);
         this.showHeadline();
@@ -85,17 +93,7 @@ export class Workbench {
             : SEARCHES.map(([label, name, words]) => keyed(name, button(label, () => this.search(name, words), look)));
         const adders = add.map(action => keyed(action.label, actionButton(action, edit => this.edit(edit))));
         if (this.places.add) refill(this.places.add, [...add.length > 0 ? [element('span', 'Add', 'soft')] : [], ...adders, group('div', 'narrow', ...searches(''))]);
-        if (this.timeline) refill(this.timeline.tools, [...load?.steps ? [this.loadSlider(load, load.steps)] : [], ...searches('wide')]);
-    }
-
-    /** @param {import('./shapes.js').Field} load @param {any[]} steps */
-    loadSlider({ setting, label, value }, steps) {
-        const slider = keyed(setting, document.createElement('input')), shown = element('b', String(value));
-        Object.assign(slider, { type: 'range', max: steps.length - 1, ariaLabel: label, ariaValueText: String(value) });
-        slider.value = String(steps.indexOf(value));
-        slider.oninput = () => write(shown, slider.ariaValueText = String(steps[Number(slider.value)]));
-        slider.onchange = () => this.edit({ do: 'set', setting, value: steps[Number(slider.value)] });
-        return group('label', 'load', element('span', label, 'soft'), slider, shown);
+        if (this.timeline) refill(this.timeline.tools, [...this.load.make(load, this.session.undos.length + this.session.redos.length === 0), ...searches('wide')]);
     }
 
     showRun() {
@@ -129,9 +127,9 @@ export class Workbench {
     choose(subject, isFocused = false) {
         this.subject = subject;
         this.diagram.select(subject.box);
-        this.diagram.highlight(undefined);
-        this.session.clock.hold('follow', subject.followed !== undefined);
+        this.diagram.showStep(undefined);
         if (this.session.outline) this.panel?.show(this.session.outline, subject);
+        this.following.start(subject.followed?.steps ?? []);
         if (!isFocused) return;
         this.places.panel?.querySelector('h2')?.focus({ preventScroll: true });
         this.reveal(subject.box);
@@ -139,7 +137,9 @@ export class Workbench {
 
     /** On a phone, the panel covers the lower half of the screen. @param {string | null | undefined} box */
     reveal(box) {
-        if (isPhone()) this.diagram.boxes.get(box ?? '')?.element.scrollIntoView({ block: 'start' });
+        const shown = this.diagram.boxes.get(box ?? '')?.element;
+        if (shown) this.diagram.zoom.reveal(shown);
+        if (isPhone()) shown?.scrollIntoView({ block: 'start' });
     }
 
     close() {
@@ -147,11 +147,11 @@ export class Workbench {
         this.choose({});
     }
 
-    /** @param {import('./panel.js').FollowedStep} step */
-    showStep({ at, box, arrow }) {
-        this.diagram.highlight([box ?? '', arrow ?? '']);
-        this.session.clock.seek(at);
-        this.reveal(box);
+    /** @param {import('./panel.js').FollowedStep} step @param {number} index */
+    showStep(step, index) {
+        this.diagram.showStep(step);
+        this.panel?.markStep(index);
+        this.reveal(step.box);
     }
 
     /* ---- What the user does ---- */

@@ -6,6 +6,10 @@ import { element, group, write } from '../page/dom.js';
 /** A design as settings for --set. @param {Challenge} challenge @param {number[]} design */
 export const setsOf = ({ choices }, design) => choices.flatMap(({ options }, index) => options[design[index]].sets);
 
+/** The systems that an option puts in, such as a cache. A diagram leaves them out while nothing calls them. @param {Challenge} challenge */
+export const optionalSystems = ({ choices }) => choices.flatMap(({ options }) => options.flatMap(({ sets }) => sets))
+    .flatMap(set => set.match(/(?:\.uses\.[^=]+|\.target)="?([\w-]+)"?$/)?.[1] ?? []);
+
 export class Choices {
     /**
      * @param {HTMLElement} form @param {Challenge} challenge @param {() => void} onChange

@@ -6,9 +6,8 @@ import { element, group } from '../page/dom.js';
  * @typedef {import('./shapes.js').Result} Result
  */
 
-/** Capitalises the text, except names such as "read.latency". Keeps a number and its unit on one line. @param {string} words */
-export const whole = words => (/^\S+[./]\S/.test(words) ? words : words.charAt(0).toUpperCase() + words.slice(1))
-    .replace(/(\d) (?=(?:[nuµm]?s|min|h|[KMG]?i?B)\b)/g, '$1\u00a0');
+/** Capitalises the text, except names such as "read.latency". @param {string} words */
+export const whole = words => /^\S+[./]\S/.test(words) ? words : words.charAt(0).toUpperCase() + words.slice(1);
 
 /** @param {boolean | undefined} isReached undefined: not known */
 function mark(isReached) {
@@ -41,6 +40,7 @@ export function verdict({ runs, rules }, { problem, holds, decision, restored, r
     const words = problem ? `This design was not run. ${whole(problem)}` : holds ? `Solved: all goals are met in all ${count} ${runs}.`
         : `Not solved. ${whole(cause)}`;
     return [element('p', words, holds ? 'said is-good' : 'said'),
+        ...decision?.evidence && !rules ? [group('details', 'soft', element('summary', 'What the checker found'), element('p', decision.evidence))] : [],
         ...restored && !problem ? [element('p', `It ran with the challenge's own ${restored}.`, 'soft')] : []];
 }
 

@@ -3,8 +3,9 @@
  * is shown in full only while the form and the workbench have the design that it is about.
  */
 import { $, button, element, group, write } from '../page/dom.js';
+import { Diagram } from '../page/diagram.js';
 import { Cancelled, Engine } from '../page/engine.js';
-import { Choices, setsOf } from './choices.js';
+import { Choices, optionalSystems, setsOf } from './choices.js';
 import { goalRows, measured, verdict, whole } from './outcome.js';
 import { keepProgress, progressOf, progressRefusal, solvedWords } from './progress.js';
 
@@ -17,6 +18,9 @@ import { keepProgress, progressOf, progressRefusal, solvedWords } from './progre
  */
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
+
+/** @type {Diagram | undefined} of the chosen options; all challenges of a page share it */
+let sketch;
 
 export class Practice {
     /**
@@ -43,7 +47,11 @@ export class Practice {
         this.isDrawn = challenge.rules !== null;
         this.count = Number(BigInt(challenge.seeds[1]) - BigInt(challenge.seeds[0])) + 1;
         this.progress = progressOf(source.path);
-        this.choices = new Choices($('design'), challenge, () => this.showState(), this.progress.design ?? []);
+        this.choices = new Choices($('design'), challenge, () => {
+            this.showState();
+            this.showSketch();
+        }, this.progress.design ?? []);
+        this.optional = optionalSystems(challenge);
         /** @type {Judged | undefined} */
         this.judged = undefined;
         this.isBusy = false;
@@ -71,6 +79,7 @@ export class Practice {
         document.title = `${title} – Spacelike`;
         if (progressRefusal()) write($('refusal'), progressRefusal());
         if (link.choices) this.choices.choose(link.choices);
+        this.showSketch();
         this.showResult();
         if (!$('bench').hidden) await this.session.open({ path, text: drawing ?? (sets.length > 0 ? start : this.progress.drawing ?? start), sets, seed, places }, at);
         await this.work(async () => { if (!this.isDrawn) await this.try(false); });
@@ -194,6 +203,19 @@ export class Practice {
     }
 
     /* ---- What is shown ---- */
+
+    /** The diagram of the chosen options, before they have run. */
+    async showSketch() {
+        const { session, source: { path, start }, challenge } = this, design = this.choices.chosen();
+        $('sketch').hidden = this.isDrawn;
+        if (this.isDrawn) return;
+        const { text = start } = await session.bake({ path, text: start, sets: setsOf(challenge, design), seed: '', places: {} });
+        const outline = await session.desk.call('design_outline', path, text);
+        if (String(design) !== String(this.choices.chosen()) || !outline.boxes) return;
+        sketch ??= new Diagram($('sketch'), {});
+        sketch.optional = this.optional;
+        sketch.show(outline);
+    }
 
     showResult() {
         const { judged, challenge } = this, decision = judged?.result.decision;

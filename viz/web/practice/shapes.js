@@ -18,7 +18,8 @@
  * @property {Known[]} traps
  * @property {string[] | null} rules null: it is solved by choosing, not by drawing
  *
- * @typedef {{seed: number | string, goal: string, at_s: number | null, event: string | null, waits: string | null}} Decision
+ * @typedef {{seed: number | string, goal: string, at_s: number | null, event: string | null, evidence: string | null,
+ *     waits: string | null}} Decision
  *
  * @typedef {object} Result
  * @property {string} [price]
