@@ -74,6 +74,7 @@ viz_sources = [
   'report/html_cases.c',
   'report/html_design.c',
   'report/html_figures.c',
+  'report/html_finding.c',
   'report/html_page.c',
   'report/html_parameters.c',
   'report/html_player.c',

@@ -1,26 +1,20 @@
 #include "viz/board/follow.h"
 
+#include "sim/base/memory.h"
 #include "sim/export/trace/critical_paths.h"
 #include "sim/run/words/fault_words.h"
 #include "sim/run/words/request_story.h"
 #include "sim/run/words/request_words.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 enum { MOST_SEGMENTS = 40 };
 
-struct told_step {
-    sim_time at;
-    struct phrase words, box, arrow; /* `box` and `arrow` are ids, or "" */
-    const char *path;                /* NULL: it is not a step of the design */
-    bool is_back;                    /* it goes against the arrow, as a reply does */
-    bool is_central;
-};
-
 struct follower {
     const struct run *run;
-    struct json_writer *json;
-    sim_time began, last; /* -1: no step yet */
+    struct followed *followed;
+    sim_time began; /* -1: no step yet */
 };
 
 /* ---- Which request ---- */
@@ -75,22 +69,15 @@ static struct phrase box_of(const struct run *run, node_id node) {
     return phrase_of("%s", "");
 }
 
-static void put_step(struct follower *it, const struct told_step *step) {
+static void add_step(struct follower *it, const struct told_step *step) {
+    struct followed *followed = it->followed;
     const bool is_first = it->began < 0;
     it->began = is_first ? step->at : it->began;
-    it->last = step->at;
-    json_begin_object(it->json, NULL);
-    json_put_seconds(it->json, "at", step->at);
-    json_put_string(it->json, "time",
-                    !is_first ? phrase_of("+%s", phrase_time(step->at - it->began).text).text
-                              : phrase_clock(step->at).text);
-    json_put_string(it->json, "words", phrase_capital(step->words.text, it->run->scenario).text);
-    json_put_string(it->json, "box", step->box.text[0] != '\0' ? step->box.text : NULL);
-    json_put_string(it->json, "arrow", step->arrow.text[0] != '\0' ? step->arrow.text : NULL);
-    json_put_bool(it->json, "is_back", step->is_back);
-    json_put_string(it->json, "step", step->path);
-    json_put_bool(it->json, "is_central", step->is_central);
-    json_end(it->json);
+    followed->steps = memory_grow(followed->steps, followed->count, sizeof *followed->steps);
+    struct told_step *added = &followed->steps[followed->count++];
+    *added = *step;
+    added->time = is_first ? phrase_clock(step->at) : phrase_of("+%s", phrase_time(step->at - it->began).text);
+    added->words = phrase_capital(step->words.text, it->run->scenario);
 }
 
 /* ---- In a design ---- */
@@ -130,13 +117,13 @@ static bool is_first_of_request(const struct request_story *story, uint32_t plac
     return first == place;
 }
 
-static void put_fault(struct follower *it, sim_time at, uint32_t *next) {
+static void add_fault(struct follower *it, sim_time at, uint32_t *next) {
     const struct run *run = it->run;
     for (; *next < cluster_occurrence_count(run->cluster); ++*next) {
         const struct fault_occurrence *fault = cluster_occurrence(run->cluster, *next);
         if (fault->start == at) {
             const sim_time began = it->began;
-            put_step(it,
+            add_step(it,
                      &(struct told_step){.at = at,
                                          .words = fault_event_words(run, fault),
                                          .box = box_of(run, fault->target_count > 0 ? fault->targets[0] : NODE_NONE),
@@ -156,12 +143,12 @@ static struct phrase plain_event(const char *text) {
                                                                               : phrase_of("%s", text);
 }
 
-static void put_story(struct follower *it, const struct request_story *story) {
+static void add_story(struct follower *it, const struct request_story *story) {
     uint32_t next_fault = 0;
     for (uint32_t i = 0; i < story->event_count; i++) {
         const struct request_event *event = &story->events[i];
         if (event->id == 0) {
-            put_fault(it, event->at, &next_fault);
+            add_fault(it, event->at, &next_fault);
             continue;
         }
         char id[ID_WORDS_BYTES];
@@ -171,7 +158,7 @@ static void put_story(struct follower *it, const struct request_story *story) {
         const bool is_reply = operation != NULL && event->node >= it->run->scenario->node_count;
         const bool has_users = is_reply || (operation != NULL && is_first_of_request(story, i));
         const bool has_succeeded = is_reply && operation->outcome == OUTCOME_OK;
-        put_step(it,
+        add_step(it,
                  &(struct told_step){.at = event->at,
                                      .words = phrase_of("%s %s%s", node_words(it->run, event->node).text,
                                                         plain_event(event->text).text, whose.text),
@@ -209,7 +196,7 @@ static struct told_step step_of_segment(const struct run *run, const struct path
     return step;
 }
 
-static void put_path(struct follower *it, const struct operation *operation) {
+static void add_path(struct follower *it, const struct operation *operation) {
     const uint32_t index = (uint32_t)(operation - load_history(it->run->load)->operations);
     const sim_time took = operation->completed - operation->invoked;
     struct critical_paths paths = critical_paths_of(it->run, &index, 1);
@@ -220,11 +207,11 @@ static void put_path(struct follower *it, const struct operation *operation) {
         if (length > 0 && (count <= MOST_SEGMENTS || length >= took / MOST_SEGMENTS)) {
             struct told_step step = step_of_segment(it->run, segment);
             step.is_central = length > took / 2;
-            put_step(it, &step);
+            add_step(it, &step);
         }
     }
     critical_paths_free(&paths);
-    put_step(it, &(struct told_step){
+    add_step(it, &(struct told_step){
                      .at = operation->completed,
                      .words = phrase_of("the client %s", operation->outcome == OUTCOME_OK     ? "has its reply"
                                                          : operation->outcome == OUTCOME_FAIL ? "gets an error"
@@ -256,30 +243,51 @@ static uint64_t id_to_follow(const struct run *run, const struct operation *oper
                : 0;
 }
 
-void follow_put(const struct run *run, const struct sentence *sentence, sim_time at, struct json_writer *json) {
-    struct follower follower = {.run = run, .json = json, .began = -1, .last = -1};
+struct followed followed_of(const struct run *run, const struct sentence *sentence, sim_time at) {
     struct request_story story =
         at < 0 && sentence->check != NULL ? request_story_of(run, sentence->check) : (struct request_story){0};
     const struct operation *operation = story.count == 0 ? choose(run, sentence, at) : NULL;
-    json_begin_object(json, NULL);
-    json_put_string(json, "title",
-                    story.count > 1     ? "The requests that broke the goal"
-                    : story.count == 1  ? "The first request that broke the goal"
-                    : operation != NULL ? title_of(run, operation).text
-                                        : "One piece of work");
+    struct followed followed = {.title = story.count > 1     ? phrase_of("The requests that broke the goal")
+                                         : story.count == 1  ? phrase_of("The first request that broke the goal")
+                                         : operation != NULL ? title_of(run, operation)
+                                                             : phrase_of("One piece of work")};
+    struct follower follower = {.run = run, .followed = &followed, .began = -1};
     if (story.count == 0 && id_to_follow(run, operation) != 0) {
         story = request_story_of_one(run, id_to_follow(run, operation));
     }
-    json_begin_array(json, "steps");
     if (story.count > 0) {
-        put_story(&follower, &story);
+        add_story(&follower, &story);
     } else if (operation != NULL) {
-        put_path(&follower, operation);
+        add_path(&follower, operation);
+    }
+    followed.from = follower.began > 0 ? follower.began : 0;
+    followed.left_out = story.left_out;
+    request_story_free(&story);
+    return followed;
+}
+
+void follow_put(const struct run *run, const struct sentence *sentence, sim_time at, struct json_writer *json) {
+    const struct followed followed = followed_of(run, sentence, at);
+    json_begin_object(json, NULL);
+    json_put_string(json, "title", followed.title.text);
+    json_begin_array(json, "steps");
+    for (uint32_t i = 0; i < followed.count; i++) {
+        const struct told_step *step = &followed.steps[i];
+        json_begin_object(json, NULL);
+        json_put_seconds(json, "at", step->at);
+        json_put_string(json, "time", step->time.text);
+        json_put_string(json, "words", step->words.text);
+        json_put_string(json, "box", step->box.text[0] != '\0' ? step->box.text : NULL);
+        json_put_string(json, "arrow", step->arrow.text[0] != '\0' ? step->arrow.text : NULL);
+        json_put_bool(json, "is_back", step->is_back);
+        json_put_string(json, "step", step->path);
+        json_put_bool(json, "is_central", step->is_central);
+        json_end(json);
     }
     json_end(json);
-    json_put_seconds(json, "from", follower.began > 0 ? follower.began : 0);
-    json_put_seconds(json, "to", follower.last > 0 ? follower.last : 0);
-    json_put_count(json, "left_out", story.left_out);
+    json_put_seconds(json, "from", followed.from);
+    json_put_seconds(json, "to", followed.count > 0 ? followed.steps[followed.count - 1].at : 0);
+    json_put_count(json, "left_out", followed.left_out);
     json_end(json);
-    request_story_free(&story);
+    free(followed.steps);
 }

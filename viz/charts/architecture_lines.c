@@ -16,6 +16,7 @@ static double flow_of(const struct architecture_call *call) {
 
 /* Limits the thickest line, and leaves room for several lines at the sides of a box. */
 static double choose_scale(const struct architecture *architecture, const struct architecture_layout *layout) {
+    const double thickest = fmin(MOST_THICK, fmax(layout->gap / 4, 4)); /* a line needs room to bend */
     double scale = INFINITY;
     for (uint32_t part = 0; part < architecture->part_count; part++) {
         double in = 0, out = 0, height = layout->cells[part].rect.height;
@@ -24,25 +25,29 @@ static double choose_scale(const struct architecture *architecture, const struct
             double flow = flow_of(call);
             in += call->to == part ? flow : 0;
             out += call->from == part ? flow : 0;
-            scale = flow > 0 ? fmin(scale, MOST_THICK / flow) : scale;
+            scale = flow > 0 ? fmin(scale, thickest / flow) : scale;
         }
         scale = fmax(in, out) > 0 ? fmin(scale, height * 0.6 / fmax(in, out)) : scale;
     }
     return isfinite(scale) ? scale : 0;
 }
 
-/* A curve from one point to the next, horizontal at both ends. */
+/* A Bézier curve from one point to the next, horizontal at both ends. */
 static uint32_t add_curve(struct point *curve, uint32_t count, struct point from, struct point to) {
     for (uint32_t i = 0; i <= CURVE; i++) {
-        double t = (double)i / CURVE, share = t * t * (3 - 2 * t);
-        curve[count++] = (struct point){from.x + (to.x - from.x) * t, from.y + (to.y - from.y) * share};
+        double t = (double)i / CURVE, share = t * t * (3 - 2 * t), along = 1.5 * t * (1 - t) + t * t * t;
+        curve[count++] = (struct point){from.x + (to.x - from.x) * along, from.y + (to.y - from.y) * share};
     }
     return count;
 }
 
+static double head_length(double thick) {
+    return fmax(thick * 0.75, 7);
+}
+
 static void draw_arrow(const struct architecture_chart *chart, struct point tip, double direction, double thick,
                        struct pen pen) {
-    double half = fmax(thick * 0.9, 4), back = tip.x - direction * fmax(thick * 0.6, 7);
+    double half = fmax(thick * 0.9, 4), back = tip.x - direction * head_length(thick);
     struct point arrow[] = {tip, {back, tip.y - half}, {back, tip.y + half}};
     for (int i = 0; i < 3; i++) {
         arrow[i] = architecture_turn(chart->layout, arrow[i]);
@@ -84,10 +89,13 @@ static void draw_line(const struct architecture_chart *chart, uint32_t index, do
     double thick = fmax(flow_of(call) * scale, 1.5);
     double direction = points[count - 1].x < points[count - 2].x ? -1 : 1;
     struct point tip = points[count - 1];
-    points[count - 1].x -= direction * fmax(thick * 0.6, 7);
+    /* A straight end meets the head at a right angle, however steep the curve is. */
+    const struct point base = {tip.x - direction * head_length(thick), tip.y};
+    points[count - 1].x = base.x - direction * fmin(thick / 2, fabs(base.x - points[count - 2].x) / 4);
     for (uint32_t i = 0; i + 1 < count; i++) {
         length = add_curve(curve, length, points[i], points[i + 1]);
     }
+    curve[length++] = base;
     for (uint32_t i = 0; i < length; i++) {
         curve[i] = architecture_turn(chart->layout, curve[i]);
     }

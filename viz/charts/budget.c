@@ -45,6 +45,27 @@ static void draw_alarms(const struct chart *chart, const struct budget *budget) 
     }
 }
 
+/* Names the faults that were active when a true alarm began, where there is room. */
+static void name_causes(const struct chart *chart, const struct facts *facts, const struct budget *budget) {
+    const double right = chart->plot.x + chart->plot.width, y = chart->plot.y + chart->plot.height - 2 * BELL;
+    double free_from = chart->plot.x;
+    for (const struct budget_alarm *alarm = budget->alarms; alarm < budget->alarms + budget->alarm_count; alarm++) {
+        const double x = chart_x(chart, fact_seconds(alarm->from)) + 2 * BELL;
+        struct text names = {0};
+        for (uint32_t i = 0; i < facts->fault_count && !alarm->is_false && x >= free_from; i++) {
+            if (facts->faults[i].from <= alarm->from && alarm->from <= facts->faults[i].until) {
+                text_add(&names, "%s%s", names.length > 0 ? " and " : "alarm during ", facts->faults[i].name);
+            }
+        }
+        const double width = names.length > 0 ? canvas_measure(chart->canvas, TYPE_AXIS, names.bytes) : 0;
+        if (width > 0 && x + width <= right) {
+            canvas_text(chart->canvas, x, y, ANCHOR_START, TYPE_AXIS, INK_VERMILION, names.bytes);
+            free_from = x + width + 3 * BELL;
+        }
+        text_free(&names);
+    }
+}
+
 static void draw_panel(struct canvas *canvas, struct rect area, const struct facts *facts,
                        const struct fact_budget *shown) {
     const struct budget *budget = shown->budget;
@@ -72,6 +93,9 @@ static void draw_panel(struct canvas *canvas, struct rect area, const struct fac
     canvas_line(canvas, chart.plot.x, zero, chart.plot.x + chart.plot.width, zero, pen_line(INK_TEXT, 1));
     chart_steps(&chart, points, (size_t)budget->point_count + 1, pen_line(INK_BLUE, 1.5));
     draw_alarms(&chart, budget);
+    if (budget->alarm_count > 0) {
+        name_causes(&chart, facts, budget);
+    }
     free(points);
 }
 

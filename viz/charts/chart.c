@@ -5,6 +5,7 @@
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 enum {
     TITLE_HEIGHT = 26,
@@ -15,7 +16,8 @@ enum {
     Y_SPACING = 44,
     END_GAP = 8,
     MOST_BAND_ROWS = 2,
-    MOST_BANDS = 60
+    MOST_BANDS = 60,
+    MOST_NAMED_BANDS = 8 /* the names of more bands are listed once, with their numbers */
 };
 
 double snap(double pixel) {
@@ -71,8 +73,33 @@ static bool is_in_view(const struct chart *chart, const struct fact_fault *fault
 
 static uint32_t band_rows(const struct facts *facts) {
     return facts == NULL || facts->fault_count == 0 || facts->fault_count > MOST_BANDS ? 0
-           : facts->fault_count <= 3                                                   ? 1
+           : facts->fault_count <= 3 || facts->fault_count > MOST_NAMED_BANDS          ? 1
                                                                                        : MOST_BAND_ROWS;
+}
+
+/* "bands are faults: blink (37 times), crash" */
+static void list_names(const struct chart *chart, const struct facts *facts) {
+    struct text list = {0};
+    for (uint32_t i = 0; i < facts->fault_count; i++) {
+        uint32_t earlier = 0, all = 0;
+        for (uint32_t k = 0; k < facts->fault_count; k++) {
+            if (is_in_view(chart, &facts->faults[k]) && strcmp(facts->faults[k].name, facts->faults[i].name) == 0) {
+                earlier += k < i;
+                all++;
+            }
+        }
+        if (earlier == 0 && is_in_view(chart, &facts->faults[i])) {
+            text_add(&list, "%s%s", list.length == 0 ? "bands are faults: " : ", ", facts->faults[i].name);
+            if (all > 1) {
+                text_add(&list, " (%u times)", all);
+            }
+        }
+    }
+    if (list.length > 0) {
+        canvas_text_within(chart->canvas, chart->plot.x + chart->plot.width, chart->plot.y - 12, chart->plot.width,
+                           ANCHOR_END, TYPE_AXIS, INK_TEXT, list.bytes);
+    }
+    text_free(&list);
 }
 
 /* Draws faults as bands along the x axis (in seconds), with their names where there is room. */
@@ -89,6 +116,10 @@ static void draw_faults(const struct chart *chart, const struct facts *facts) {
         if (is_in_view(chart, &facts->faults[i])) {
             draw_band(chart, &facts->faults[i], facts->fault_count <= MOST_BANDS);
         }
+    }
+    if (rows > 0 && facts->fault_count > MOST_NAMED_BANDS) {
+        list_names(chart, facts);
+        return;
     }
     for (uint32_t i = 0; i < facts->fault_count && rows > 0; i++) {
         if (is_in_view(chart, &facts->faults[i])) {

@@ -37,9 +37,10 @@ static void draw_decision(const struct chart *chart, const struct turning_point 
     double x = snap(chart_x(chart, at)), middle = chart->plot.x + chart->plot.width / 2;
     double bottom = chart->plot.y + chart->plot.height;
     bool is_right = x > middle;
-    char text[64];
+    char text[64], moment[32];
     canvas_line(chart->canvas, x, chart->plot.y, x, bottom, pen_line(INK_VERMILION, 1.5));
-    snprintf(text, sizeof text, turning_event(turning) != NULL ? "decided at %.9g s" : "decided by %.3g s", at);
+    snprintf(text, sizeof text, "decided %s %s", turning_event(turning) != NULL ? "at" : "by",
+             units_print_moment(moment, sizeof moment, turning_decided_at(turning)));
     canvas_text(chart->canvas, is_right ? x - 8 : x + 8,
                 (is_right ? chart->plot.y : chart_y(chart, lowest_after(turning))) + 14,
                 is_right ? ANCHOR_END : ANCHOR_START, TYPE_STRONG, INK_VERMILION, text);
@@ -47,7 +48,7 @@ static void draw_decision(const struct chart *chart, const struct turning_point 
 
 void turning_draw(struct canvas *canvas, struct rect area, const struct facts *facts,
                   const struct turning_point *turning) {
-    char title[360], note[160], failure[FINGERPRINT_BYTES], same_way[FINGERPRINT_BYTES + 32];
+    char title[360], note[160], failure[FINGERPRINT_BYTES], same_way[FINGERPRINT_BYTES + 64];
     const char *event = turning_event(turning);
     if (turning->before == UINT32_MAX) {
         snprintf(title, sizeof title, "No moment decided it");
@@ -60,7 +61,7 @@ void turning_draw(struct canvas *canvas, struct rect area, const struct facts *f
     }
     snprintf(note, sizeof note, "%u branches from each moment, with new randomness; vertical lines: 95%% intervals",
              turning->futures);
-    snprintf(same_way, sizeof same_way, "fail in the same way: %s",
+    snprintf(same_way, sizeof same_way, "share of the branches that fail in the same way (%s)",
              fingerprint_check_name(&turning->trial.fingerprint, failure, sizeof failure));
     struct chart_frame frame = {
         .title = title,

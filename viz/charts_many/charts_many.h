@@ -46,7 +46,8 @@ struct chart_axis many_axis_for(const struct many_metric *metric, const char *ti
 /* Finds the smallest and largest finite interval ends. Returns false if there is no value. */
 bool many_range(const struct many *many, const struct many_metric *metric, double *low, double *high);
 
-/* "write.latency.p99, whole run" */
+/* "stale reads during a partition"; the whole run goes without saying. A title begins with a capital. */
+void many_name(const struct many_metric *metric, char *text, size_t size);
 void many_title(const struct many_metric *metric, char *text, size_t size);
 
 /* Formats a value as "3.2 ms, 95%: 3.1 ms to 3.4 ms, 20 runs". */

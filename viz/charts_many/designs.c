@@ -137,7 +137,8 @@ void designs_draw(struct canvas *canvas, struct rect area, const struct many *ma
     }
     char note[240];
     bool has_pairs = metrics[0]->values[many->point_count - 1].pairs > 1;
-    snprintf(note, sizeof note, "means over the seeds with 95%% intervals%s",
+    snprintf(note, sizeof note, "%s%s",
+             many_has_intervals(many) ? "means over the seeds with 95% intervals" : "one run each",
              has_pairs ? "; on the right, differences from the first design, seed by seed; filled and *: significant"
                        : "");
     canvas_text_within(canvas, area.x, area.y + area.height - FOOT / 2.0 + 2, area.width, ANCHOR_START, TYPE_AXIS,

@@ -1,11 +1,14 @@
 /* Shared by charts of many runs: panels, scales and texts. */
 #include "sim/measure/measure.h"
+#include "sim/run/words/metric_words.h"
 #include "viz/charts_many/charts_many.h"
 
+#include <ctype.h>
 #include <math.h>
 #include <stdio.h>
+#include <string.h>
 
-enum { NARROW = 560 };
+enum { NARROW = 560, MOST_NAME_BYTES = 120 };
 
 void many_panels(struct rect area, uint32_t count, double most, struct rect *panels) {
     enum { GAP_X = 36, GAP_Y = 22 };
@@ -63,9 +66,18 @@ struct chart_axis many_axis_for(const struct many_metric *metric, const char *ti
     return axis_from_zero(metric->unit, title, high * 1.02);
 }
 
-void many_title(const struct many_metric *metric, char *text, size_t size) {
+void many_name(const struct many_metric *metric, char *text, size_t size) {
     char window[80];
-    snprintf(text, size, "%s, %s", metric->name, measures_window_words(metric->window, window, sizeof window));
+    const bool is_whole = strcmp(metric->window, "all") == 0;
+    snprintf(text, size, "%.*s%s%s", MOST_NAME_BYTES, metric_label_words(metric->name).text, is_whole ? "" : " ",
+             is_whole ? "" : measures_window_words(metric->window, window, sizeof window));
+}
+
+void many_title(const struct many_metric *metric, char *text, size_t size) {
+    many_name(metric, text, size);
+    if (isalpha((unsigned char)text[0]) && !isdigit((unsigned char)text[1])) { /* "p99" stays */
+        text[0] = (char)toupper((unsigned char)text[0]);
+    }
 }
 
 void many_value_text(const struct many_metric *metric, const struct many_value *value, char *text, size_t size) {

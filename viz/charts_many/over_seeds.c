@@ -99,8 +99,8 @@ void over_seeds_draw(struct canvas *canvas, struct rect area, const struct many 
         chart_empty(canvas, area, "Distribution over the seeds", many_why_empty(choice));
         return;
     }
-    many_title(metric, name, sizeof name);
-    snprintf(title, sizeof title, "%s, distribution over the seeds", name);
+    many_name(metric, name, sizeof name);
+    snprintf(title, sizeof title, "How the seeds differ in %s", name);
     double low = INFINITY, high = -INFINITY;
     for (uint32_t p = 0; p < many->point_count; p++) {
         const struct many_value *value = &metric->values[p];

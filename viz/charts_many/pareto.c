@@ -249,7 +249,7 @@ static struct chart_axis axis_of(const struct many *many, const struct many_metr
     bool starts_elsewhere;
     char name[128];
     many_range(many, metric, &low, &high);
-    many_title(metric, name, sizeof name);
+    many_name(metric, name, sizeof name);
     struct chart_axis axis = many_axis_for(metric, title, low, high, &starts_elsewhere);
     snprintf(title, size, "%s (%s is better%s)", name, metric->more_is_better ? "more" : "less",
              axis.is_log        ? "; logarithmic"
@@ -285,14 +285,18 @@ void pareto_draw(struct canvas *canvas, struct rect area, const struct many *man
     if (count == 0) {
         chart_empty(canvas, area, title, "no design has values of both metrics");
     } else {
-        char x_title[200], y_title[200], some[160];
+        char x_title[200], y_title[200], some[160], x_name[160], y_name[160], against[340];
+        many_name(x, x_name, sizeof x_name);
+        many_title(y, y_name, sizeof y_name);
+        snprintf(against, sizeof against, "%s against %s", y_name, x_name);
         snprintf(some, sizeof some, "%u of %u have values of both; filled and dashed: their Pareto front", count,
                  many->point_count);
         struct chart_frame frame = {
-            .title = title,
-            .note = count < many->point_count
-                        ? some
-                        : "means over the seeds with 95% intervals; filled and dashed: the Pareto front",
+            .title = against,
+            .note = count < many->point_count ? some
+                    : many_has_intervals(many)
+                        ? "means over the seeds with 95% intervals; filled and dashed: the Pareto front"
+                        : "one run each; filled and dashed: the Pareto front",
             .x = axis_of(many, x, x_title, sizeof x_title),
             .y = axis_of(many, y, y_title, sizeof y_title),
         };

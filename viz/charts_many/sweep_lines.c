@@ -200,7 +200,8 @@ static void draw_panel(struct canvas *canvas, struct rect area, const struct lin
         name_line(lines, l, labels[l].text, sizeof labels[l].text);
     }
     struct chart_axis y = many_axis_for(metric, NULL, low, high, &starts_elsewhere);
-    int used = snprintf(note, sizeof note, "mean over the seeds%s, 95%% band",
+    int used = snprintf(note, sizeof note, "%s%s",
+                        many_has_intervals(lines->many) ? "mean over the seeds, 95% band" : "one run at each point",
                         y.is_log           ? ", logarithmic"
                         : starts_elsewhere ? " (axis does not start at 0)"
                                            : "");
@@ -240,7 +241,7 @@ static void draw_panel(struct canvas *canvas, struct rect area, const struct lin
 void sweep_draw(struct canvas *canvas, struct rect area, const struct many *many, const struct many_choice *choice) {
     const struct many_metric *metrics[MANY_PANELS];
     uint32_t most = area.height < 300 ? 2 : choice->metric_count > 4 ? MANY_PANELS : 4;
-    uint32_t count = many_choose(many, choice, metrics, many_panels_most(area, most));
+    uint32_t count = many_choose_moved(many, choice, metrics, many_panels_most(area, most));
     if (many->axis_count == 0 || many->point_count < 2) {
         chart_empty(canvas, area, "Effect of the parameters",
                     "only the seed varies; vary a value with --vary PATH=A,B,C");

@@ -1,41 +1,90 @@
 #include "viz/many/many.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
+#include "sim/measure/metric.h"
 
+#include <ctype.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
 enum { ARENA_BYTES = 1 << 30 };
 
-static bool is_unsaid(const char *part, size_t length) {
-    static const char *const unsaid[] = {"systems", "params", "arrivals"};
-    for (size_t i = 0; i < sizeof unsaid / sizeof unsaid[0]; i++) {
-        if (strlen(unsaid[i]) == length && strncmp(part, unsaid[i], length) == 0) {
-            return true;
+/* ---- Settings in words ---- */
+
+/* NULL: the key is said as it is. */
+static const char *words_of_key(const char *key) {
+    static const char *const words[][2] = {{"nodes", "number of nodes"},
+                                           {"clients", "number of clients"},
+                                           {"cores", "number of cores"},
+                                           {"r", "read quorum R"},
+                                           {"w", "write quorum W"},
+                                           {"n", "number of copies N"},
+                                           {"at", "start"},
+                                           {"for", "length"},
+                                           {"every", "interval"},
+                                           {"sync", "sync time"},
+                                           {"arrivals", "load"},
+                                           {"service", "service time"}};
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
+        if (strcmp(key, words[i][0]) == 0) {
+            return words[i][1];
         }
     }
-    return false;
+    return NULL;
 }
 
 const char *many_label_of(struct many *many, const char *path) {
-    struct text label = {0};
-    uint32_t said = 0;
-    while (*path != '\0') {
-        size_t length = strcspn(path, ".");
-        if (!is_unsaid(path, length)) {
-            text_add(&label, "%s%.*s", said == 0 ? "" : said == 1 ? ": " : " ", (int)length, path);
-            said++;
+    static const char unsaid[] = "params poisson uniform exponential lognormal normal constant pareto weibull";
+    enum { MOST_KEYS = 32 };
+    char *copy = arena_text(&many->arena, path);
+    const char *keys[MOST_KEYS], *owner = NULL, *statistic = NULL;
+    uint32_t count = 0, first = 0;
+    for (char *at = copy; at != NULL && count < MOST_KEYS;) {
+        keys[count++] = at;
+        at = strchr(at, '.');
+        if (at != NULL) {
+            *at++ = '\0';
         }
-        path += length + (path[length] == '.');
+    }
+    if (count > 2 && text_has_word("systems workloads", keys[0])) {
+        owner = keys[1];
+        first = 2;
+    } else if (count > 1 && strcmp(keys[0], "workload") == 0) {
+        first = 1;
+    }
+    for (uint32_t i = 1; i + 1 < count && owner == NULL; i++) { /* "links.0" becomes "link 1" */
+        const size_t length = strlen(keys[i - 1]);
+        if (isdigit((unsigned char)keys[i][0]) && length > 1 && keys[i - 1][length - 1] == 's') {
+            owner =
+                arena_format(&many->arena, "%.*s %lu", (int)length - 1, keys[i - 1], strtoul(keys[i], NULL, 10) + 1);
+            first = i + 1;
+        }
+    }
+    if (count > first + 1 && text_has_word("mean median", keys[count - 1])) {
+        statistic = keys[--count];
+    }
+    struct text label = {0};
+    text_add(&label, "%s", statistic != NULL ? statistic : "");
+    for (uint32_t i = first; i < count; i++) {
+        const char *words = words_of_key(keys[i]);
+        if (!text_has_word(unsaid, keys[i]) || (i + 1 == count && label.length == 0)) {
+            text_add(&label, "%s%s", label.length > 0 ? " " : "", words != NULL ? words : keys[i]);
+        }
     }
     for (size_t i = 0; i < label.length; i++) {
         label.bytes[i] = (char)(label.bytes[i] == '_' ? ' ' : label.bytes[i]);
     }
-    const char *kept = arena_text(&many->arena, label.bytes != NULL ? label.bytes : "");
+    if (owner != NULL) {
+        text_add(&label, " of %s", owner);
+    }
+    const char *kept = arena_text(&many->arena, label.bytes);
     text_free(&label);
     return kept;
 }
+
+/* ---- Results ---- */
 
 struct many *many_new(void) {
     struct many *many = memory_new(1, sizeof *many);
@@ -115,35 +164,76 @@ static const char *const usual[] = {
     "write.availability", "request.availability", "read.availability",    "outage.longest",
     "election.time.p50",  "messages_per_op",      "cost.per_million_ops", "election.first"};
 
-/* How far the points are apart, relative to their uncertainty. Metrics that differ are more interesting. */
-static double contrast(const struct many *many, const struct many_metric *metric) {
+/* By how much a metric moves between the points, from 0 to 1; 0 if chance explains it, or if it is too little to see.
+ */
+static double movement(const struct many *many, const struct many_metric *metric) {
+    const double least_share = 0.02, least_share_of_single_runs = 0.1, least_contrast = 1.5;
     double least = INFINITY, most = -INFINITY, doubt = 0;
-    uint32_t count = 0;
+    uint32_t with_interval = 0;
     for (uint32_t i = 0; i < many->point_count; i++) {
         const struct many_value *value = &metric->values[i];
         if (value->runs > 0) {
             least = fmin(least, value->mean);
             most = fmax(most, value->mean);
-            doubt += isfinite(value->high - value->low) ? value->high - value->low : 0;
-            count++;
+        }
+        if (value->runs > 0 && isfinite(value->high - value->low)) {
+            doubt += value->high - value->low;
+            with_interval++;
         }
     }
-    return count == 0 || !(most > least) ? 0 : (most - least) / (doubt / count + 1e-3 * (most - least));
+    if (!(most > least)) {
+        return 0;
+    }
+    /* From 99.9% to 99% of the requests, the failures grow tenfold. */
+    const bool is_of_successes = metric->unit == UNIT_SHARE && metric->more_is_better && least > 0.5 && most <= 1;
+    const double share = (most - least) / (is_of_successes ? 1 - least : fmax(fabs(most), fabs(least)));
+    if (with_interval == 0) {
+        return share >= least_share_of_single_runs ? share : 0;
+    }
+    return share >= least_share && most - least > least_contrast * doubt / with_interval ? share : 0;
+}
+
+bool many_metric_moves(const struct many *many, const struct many_metric *metric) {
+    return movement(many, metric) > 0;
+}
+
+/* The place of a metric among the usual ones. Others that users notice come after them. UINT32_MAX: neither. */
+static uint32_t order_of(const char *name) {
+    enum { USUAL = sizeof usual / sizeof usual[0] };
+    for (uint32_t i = 0; i < USUAL; i++) {
+        if (strcmp(without_workload(name), usual[i]) == 0) {
+            return i;
+        }
+    }
+    const bool is_noticed = metric_importance(name) == METRIC_OF_CLIENTS ||
+                            text_has_word("backlog.max effect.lost effect.repeated", without_workload(name));
+    return is_noticed ? USUAL : UINT32_MAX;
 }
 
 struct ranked {
     const struct many_metric *metric;
-    double contrast;
+    double movement;
     uint32_t order;
+    bool is_repetition; /* another quantile of the same latency moves more */
 };
 
 static int best_first(const void *a, const void *b) {
     const struct ranked *one = a, *other = b;
-    bool differs = one->contrast > 3, other_differs = other->contrast > 3;
-    if (differs != other_differs) {
-        return differs ? -1 : 1;
+    int order = compare_signed(other->movement > 0, one->movement > 0);
+    order = compare_then(order, compare_signed(one->is_repetition, other->is_repetition));
+    order = compare_then(order, compare_real(other->movement, one->movement));
+    order = compare_then(order, compare_signed(one->order, other->order));
+    return compare_then(order, strcmp(one->metric->name, other->metric->name));
+}
+
+static void mark_repetitions(struct ranked *ranked, uint32_t count) {
+    for (uint32_t i = 0; i < count; i++) {
+        const char *name = ranked[i].metric->name, *latency = strstr(name, ".latency.");
+        for (uint32_t k = 0; k < i && latency != NULL && ranked[i].movement > 0; k++) {
+            const size_t length = (size_t)(latency - name) + strlen(".latency.");
+            ranked[i].is_repetition = ranked[i].is_repetition || strncmp(name, ranked[k].metric->name, length) == 0;
+        }
     }
-    return one->order < other->order ? -1 : one->order > other->order;
 }
 
 uint32_t many_choose(const struct many *many, const struct many_choice *choice, const struct many_metric **metrics,
@@ -159,17 +249,14 @@ uint32_t many_choose(const struct many *many, const struct many_choice *choice, 
         }
         return count;
     }
-    enum { MOST_RANKED = 256, USUAL = sizeof usual / sizeof usual[0] };
+    enum { MOST_RANKED = 256 };
     struct ranked ranked[MOST_RANKED];
     uint32_t ranked_count = 0;
-    for (uint32_t u = 0; u < USUAL; u++) {
-        for (uint32_t i = 0; i < many->metric_count && ranked_count < MOST_RANKED; i++) {
-            const struct many_metric *metric = &many->metrics[i];
-            if (strcmp(metric->window, window) == 0 && strcmp(without_workload(metric->name), usual[u]) == 0 &&
-                many_metric_runs(many, metric) > 0) {
-                ranked[ranked_count] = (struct ranked){metric, contrast(many, metric), ranked_count};
-                ranked_count++;
-            }
+    for (uint32_t i = 0; i < many->metric_count && ranked_count < MOST_RANKED; i++) {
+        const struct many_metric *metric = &many->metrics[i];
+        if (strcmp(metric->window, window) == 0 && order_of(metric->name) != UINT32_MAX &&
+            many_metric_runs(many, metric) > 0) {
+            ranked[ranked_count++] = (struct ranked){metric, movement(many, metric), order_of(metric->name), false};
         }
     }
     if (ranked_count == 0 && many->objective_count > 0) { /* the comparison's own objectives */
@@ -177,9 +264,30 @@ uint32_t many_choose(const struct many *many, const struct many_choice *choice, 
         return many_choose(many, &objectives, metrics, most);
     }
     qsort(ranked, ranked_count, sizeof ranked[0], best_first);
+    mark_repetitions(ranked, ranked_count);
+    qsort(ranked, ranked_count, sizeof ranked[0], best_first);
     while (count < ranked_count && count < most) {
         metrics[count] = ranked[count].metric;
         count++;
     }
     return count;
+}
+
+uint32_t many_choose_moved(const struct many *many, const struct many_choice *choice,
+                           const struct many_metric **metrics, uint32_t most) {
+    const uint32_t count = many_choose(many, choice, metrics, most);
+    uint32_t moved = 0;
+    while (moved < count && many_metric_moves(many, metrics[moved])) {
+        moved++;
+    }
+    return choice->metric_count == 0 && moved > 0 ? moved : count;
+}
+
+bool many_has_intervals(const struct many *many) {
+    for (uint32_t i = 0; i < many->point_count; i++) {
+        if (many->points[i].runs > 1) {
+            return true;
+        }
+    }
+    return false;
 }

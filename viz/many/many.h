@@ -14,7 +14,7 @@ struct store;
 struct many_axis {     /* a setting that varies between points */
     const char *path;  /* "systems.store.params.w" */
     const char *name;  /* the last part of the path: "w" */
-    const char *label; /* for readers: "store: disk sync" */
+    const char *label; /* for readers: "disk sync time of store" */
     const char **texts;
     double *numbers; /* the values as numbers; all NAN if they are not quantities with the same unit */
     enum unit unit;
@@ -92,7 +92,7 @@ struct many *many_of_store(struct store *store, struct text *error);
  * it `name`. */
 struct many *many_of_comparison(const char *name, const char *json, struct text *error);
 
-/* "store: disk sync" for "systems.store.disk.sync". */
+/* "disk sync time of store" for "systems.store.disk.sync". */
 const char *many_label_of(struct many *many, const char *path);
 
 struct many *many_new(void);
@@ -122,6 +122,12 @@ struct many_choice {
  */
 uint32_t many_choose(const struct many *many, const struct many_choice *choice, const struct many_metric **metrics,
                      uint32_t most);
+/* The same, but without the usual metrics that stay as they are, unless all do. */
+uint32_t many_choose_moved(const struct many *many, const struct many_choice *choice,
+                           const struct many_metric **metrics, uint32_t most);
+/* Whether the points differ visibly, and by more than chance. With one run each, they must differ by a tenth. */
+bool many_metric_moves(const struct many *many, const struct many_metric *metric);
+bool many_has_intervals(const struct many *many); /* some point has several runs */
 
 /* The first metric of `names` (which ends with NULL) that at least one run has, whatever the workload's prefix;
  * NULL: none. */

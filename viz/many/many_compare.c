@@ -124,6 +124,10 @@ static void take_metric(struct many *many, const cJSON *from, const char *window
         take_estimate(json_get(design, "difference"), &value->difference, &value->difference_low,
                       &value->difference_high);
         value->runs = isnan(value->mean) ? 0 : value->runs;
+        if (value->runs == 1) { /* the interval of a share would be all that is possible */
+            value->low = -(double)INFINITY;
+            value->high = (double)INFINITY;
+        }
     }
 }
 
@@ -189,7 +193,8 @@ static void take_all(struct many *many, const cJSON *json) {
     take_decisive(many, json_get(json, "designs"), most);
     take_objectives(many, json_get(json, "objectives"));
     many->title = arena_format(&many->arena, "%u designs on the same seeds", many->point_count);
-    many->source = arena_format(&many->arena, "%" PRIu64 " runs each", many->points[0].runs);
+    many->source = arena_format(&many->arena, "%" PRIu64 " %s each", many->points[0].runs,
+                                many->points[0].runs == 1 ? "run" : "runs");
 }
 
 /* ---- Required members ---- */

@@ -89,8 +89,8 @@ static void take_metrics(struct many *many, const struct point_summary *summarie
             memcpy(values, from->values, from->count * sizeof *values);
             *value = (struct many_value){.runs = from->count,
                                          .mean = from->mean.value,
-                                         .low = from->mean.low,
-                                         .high = from->mean.high,
+                                         .low = from->count > 1 ? from->mean.low : -(double)INFINITY,
+                                         .high = from->count > 1 ? from->mean.high : (double)INFINITY,
                                          .values = values};
         }
     }
@@ -171,10 +171,11 @@ static void take_title(struct many *many, struct store *store) {
     many->answer = text_of(many, scenario, "answer");
     many->answer = figure_find(many->answer) == NULL ? many->answer : NULL; /* figures need a single run */
     cJSON_Delete(scenario);
+    const char *runs = most == 1 ? "run" : "runs";
     if (many->point_count == 1) {
-        many->source = arena_format(&many->arena, "%" PRIu64 " runs", most);
+        many->source = arena_format(&many->arena, "%" PRIu64 " %s", most, runs);
     } else if (least == most) {
-        many->source = arena_format(&many->arena, "%" PRIu64 " runs at each of %u points", most, many->point_count);
+        many->source = arena_format(&many->arena, "%" PRIu64 " %s at each of %u points", most, runs, many->point_count);
     } else {
         many->source =
             arena_format(&many->arena, "%" PRIu64 " to %" PRIu64 " runs at %u points", least, most, many->point_count);

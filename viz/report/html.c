@@ -1,12 +1,14 @@
-/* The sections of a run's report: the question, the events, the cost, and the violations with their causes. */
+/* The sections of a run's report: the finding, the events, the violations with their causes, and the cost. */
 #include "viz/report/html.h"
 
 #include "sim/run/words/answer.h"
+#include "sim/run/words/check_words.h"
 #include "sim/run/words/expectation.h"
-#include "sim/run/words/sentence.h"
+#include "sim/run/words/goals.h"
 #include "viz/canvas/axis.h"
 #include "viz/report/html_design.h"
 #include "viz/report/html_figures.h"
+#include "viz/report/html_finding.h"
 #include "viz/report/html_log.h"
 #include "viz/report/html_page.h"
 #include "viz/report/html_parameters.h"
@@ -17,6 +19,7 @@
 #include <stdio.h>
 #include <string.h>
 
+enum { MOST_UNFOLDED_FAULTS = 10 };
 enum { MOST_FAULTS = 60, MOST_VIOLATIONS = 3, MOST_WINDOWS = 8, MOST_METRICS = 2000, MOST_RESOLVED = 200000 };
 
 struct report {
@@ -43,74 +46,45 @@ static const struct run_check *next_violation(const struct run *run, const struc
     return next;
 }
 
-static void add_sentence(const struct report *report) {
-    const struct course course = course_of(report->run);
-    const struct sentence sentence = sentence_of(report->run, &course, NULL);
-    struct text words = {0};
-    sentence_add(&sentence, &words);
-    page_paragraph(report->out, "finding", words.bytes);
-    text_free(&words);
-}
-
-static void add_head(const struct report *report) {
+/* `body` is the rest of the page, which may lack some sections. */
+static void add_head(const struct report *report, const struct sentence *sentence, const char *body) {
     static const struct page_link sections[] = {
-        {"design", "The design"}, {"story", "What happened"},   {"timeline", "Over time"},
-        {"plots", "Clients"},     {"machines", "Machines"},     {"checks", "Checks"},
-        {"metrics", "Measures"},  {"parameters", "Parameters"}, {"origin", "Run it again"}};
+        {"timeline", "Over time"}, {"first-error", "The evidence"}, {"design", "The design"},
+        {"plots", "Clients"},      {"machines", "Nodes"},           {"checks", "Checks"},
+        {"metrics", "Metrics"},    {"parameters", "Parameters"},    {"origin", "Run it again"}};
     const struct run *run = report->run;
     const struct scenario *scenario = run->scenario;
     char events[AXIS_LABEL_BYTES], simulated[AXIS_LABEL_BYTES];
-    text_add(report->out, "<header>\n");
-    struct text answer = {0};
-    page_head(report->out, scenario->title, scenario->question, answer_of_run(run, &answer));
-    text_free(&answer);
-    const char *as_expected = fact_verdict_note(report->facts);
-    text_add(report->out,
-             "<p><span class=\"verdict %s\">%s</span><span class=\"faint\">seed %llu, %s simulated, %s events</span>",
-             verdict_name(as_expected != NULL ? VERDICT_VIOLATED : run->verdict),
-             as_expected != NULL ? as_expected : verdict_name(run->verdict), (unsigned long long)run->seed,
-             format_value(simulated, sizeof simulated, UNIT_SECONDS, fact_seconds(run->ended)),
-             format_value(events, sizeof events, UNIT_COUNT, (double)run->events));
-    if (next_violation(run, NULL) != NULL) {
-        text_add(report->out, " <a href=\"#first-error\">jump to the first error</a>");
+    text_add(report->out, "<header class=\"of-run\">\n");
+    page_head(report->out, scenario->title, scenario->question, NULL);
+    html_sentence(sentence, report->out);
+    struct text words = {0};
+    const char *answer = answer_of_run(run, &words), *as_expected = fact_verdict_note(report->facts);
+    if (answer != NULL) {
+        page_paragraph(report->out, "faint", answer);
     }
-    text_add(report->out, "</p>\n");
-    add_sentence(report);
-    uint32_t skipped = scenario->design == NULL;
-    page_contents(report->out, sections + skipped, (uint32_t)(sizeof sections / sizeof sections[0]) - skipped);
+    text_free(&words);
+    text_add(
+        report->out,
+        "<p><span class=\"verdict %s\">%s</span><span class=\"faint\">seed %llu, %s simulated, %s events</span></p>\n",
+        verdict_name(as_expected != NULL ? VERDICT_VIOLATED : run->verdict),
+        as_expected != NULL ? as_expected : verdict_name(run->verdict), (unsigned long long)run->seed,
+        format_value(simulated, sizeof simulated, UNIT_SECONDS, fact_seconds(run->ended)),
+        format_value(events, sizeof events, UNIT_COUNT, (double)run->events));
+    struct page_link links[sizeof sections / sizeof sections[0]];
+    uint32_t count = 0;
+    for (size_t i = 0; i < sizeof sections / sizeof sections[0]; i++) {
+        if (strstr(body, phrase_of("<section id=\"%s\">", sections[i].id).text) != NULL) {
+            links[count++] = sections[i];
+        }
+    }
+    page_contents(report->out, links, count);
     text_add(report->out, "</header>\n");
 }
 
-/* ---- Story ---- */
-
 static void add_story(const struct report *report, const char *id) {
-    static const char *const columns[] = {"time", "what happened"};
-    const struct story *story = &report->facts->story;
     page_section(report->out, id, "What happened");
-    if (story->count == 0) {
-        page_paragraph(report->out, "faint", "Only normal load.");
-        page_section_end(report->out);
-        return;
-    }
-    page_table(report->out, columns, 2);
-    for (uint32_t i = 0; i < story->count; i++) {
-        const struct story_line *line = &story->lines[i];
-        char at[32];
-        if (line->left_out > 0) {
-            char text[64];
-            snprintf(text, sizeof text, "(%u more events)", line->left_out);
-            page_row(report->out);
-            page_cell(report->out, fact_seconds(line->at) - 1e-9, "");
-            page_cell(report->out, (double)NAN, text);
-            page_row_end(report->out);
-        }
-        units_print_moment(at, sizeof at, line->at);
-        text_add(report->out, "<tr%s>", line->is_violation ? " class=\"violated\"" : "");
-        page_cell(report->out, fact_seconds(line->at), at);
-        page_cell(report->out, (double)NAN, line->text);
-        page_row_end(report->out);
-    }
-    page_table_end(report->out);
+    html_story(&report->facts->story, report->out);
     page_section_end(report->out);
 }
 
@@ -126,51 +100,45 @@ static void add_timeline(const struct report *report, const char *id) {
     page_section_end(report->out);
 }
 
-static void add_plots(const struct report *report) {
-    page_section(report->out, "plots", "Latency and availability");
-    figure_of_run(report->out, report->facts, latency_over_time_draw, PAGE_WIDTH, 380, "latency over time");
-    text_add(report->out, "<div class=\"pair\">\n");
-    figure_of_run(report->out, report->facts, latency_draw, PAGE_HALF, 360, "distribution of latency");
-    figure_of_run(report->out, report->facts, tail_draw, PAGE_HALF, 360, "tail of latency");
-    text_add(report->out, "</div>\n");
-    figure_of_run(report->out, report->facts, availability_draw, PAGE_WIDTH, 260, "availability");
-    bool has_staleness = report->facts->stale_share > 0 || report->facts->consistency_count > 0;
-    if (has_staleness || report->run->scenario->design == NULL) {
-        figure_of_run(report->out, report->facts, staleness_draw, PAGE_WIDTH, has_staleness ? 300 : 90, "staleness");
+/* Adds a section for these figures unless there are none, and frees them. */
+static void add_figures(const struct report *report, const char *id, const char *heading, struct text *figures) {
+    if (figures->bytes != NULL && strstr(figures->bytes, "<figure") != NULL) {
+        page_section(report->out, id, heading);
+        text_add_bytes(report->out, figures->bytes, figures->length);
+        page_section_end(report->out);
     }
+    text_free(figures);
+}
+
+static void add_plots(const struct report *report) {
+    struct text figures = {0}, *out = &figures;
+    figure_of_run(out, report->facts, latency_over_time_draw, PAGE_WIDTH, 380, "latency over time");
+    text_add(out, "<div class=\"pair\">\n");
+    figure_of_run(out, report->facts, latency_draw, PAGE_HALF, 360, "distribution of latency");
+    figure_of_run(out, report->facts, tail_draw, PAGE_HALF, 360, "tail of latency");
+    text_add(out, "</div>\n");
+    figure_of_run(out, report->facts, availability_draw, PAGE_WIDTH, 260, "availability");
+    figure_of_run(out, report->facts, staleness_draw, PAGE_WIDTH, 300, "staleness");
     if (messages_are_there(report->facts)) {
-        figure_of_run(report->out, report->facts, messages_draw, PAGE_WIDTH, 520,
+        figure_of_run(out, report->facts, messages_draw, PAGE_WIDTH, 520,
                       "message backlog, and how long messages took");
-        figure_of_run(report->out, report->facts, message_places_draw, PAGE_WIDTH, 300, "where messages wait");
-        figure_of_run(report->out, report->facts, message_lives_draw, PAGE_WIDTH, 360,
-                      "history of the slowest messages");
+        figure_of_run(out, report->facts, message_places_draw, PAGE_WIDTH, 300, "where messages wait");
+        figure_of_run(out, report->facts, message_lives_draw, PAGE_WIDTH, 360, "history of the slowest messages");
     }
     if (report->facts->pacelc_count > 0) {
-        figure_tall(report->out, report->facts, pacelc_draw, 250.0 * report->facts->pacelc_count,
+        figure_tall(out, report->facts, pacelc_draw, 250.0 * report->facts->pacelc_count,
                     440.0 * report->facts->pacelc_count, "PACELC");
     }
-    page_section_end(report->out);
-    page_section(report->out, "machines", "Nodes");
-    text_add(report->out, "<div class=\"pair\">\n");
+    add_figures(report, "plots", "Latency and availability", out);
+    text_add(out, "<div class=\"pair\">\n");
     double height = fmin(fmax(elections_height(report->facts), load_height(report->facts)), 340);
-    figure_of_run(report->out, report->facts, elections_draw, PAGE_HALF, height, "times without a leader");
-    figure_of_run(report->out, report->facts, load_draw, PAGE_HALF, height, "load of each node");
-    text_add(report->out, "</div>\n");
-    page_section_end(report->out);
+    figure_of_run(out, report->facts, elections_draw, PAGE_HALF, height, "times without a leader");
+    figure_of_run(out, report->facts, load_draw, PAGE_HALF, height, "load of each node");
+    text_add(out, "</div>\n");
+    add_figures(report, "machines", "Nodes", out);
 }
 
 /* ---- Moments ---- */
-
-static void add_moment(const struct report *report) {
-    struct scene_wish wish = {.at = scene_usual_moment(report->facts), .is_about = true, .chosen = NODE_NONE};
-    struct scene *scene = scene_new(report->run->scenario, report->run->options.tie_salt, &wish);
-    char heading[64];
-    snprintf(heading, sizeof heading, "The nodes at %.3f s", fact_seconds(scene->moment->at));
-    page_section(report->out, "stage", heading);
-    figure_cluster_view(report->out, report->facts, scene->moment);
-    page_section_end(report->out);
-    scene_free(scene);
-}
 
 /* For a run without failures, shows how the first leader after the first fault was elected. Without leaders, shows the
  * possible causes of an event in the middle of the run. */
@@ -198,31 +166,33 @@ static void add_witness(const struct report *report, const struct run_check *che
     witness_free(&witness);
 }
 
+/* For the first violation of a report, which has an `id`, the first screen has shown the request or the nodes. */
 static void add_violation(const struct report *report, const struct run_check *check, const char *id) {
-    char heading[128], at[32];
-    snprintf(heading, sizeof heading, "%s is violated", check->label);
-    page_section(report->out, id, heading);
+    const struct run *run = report->run;
+    const struct phrase heading = phrase_of("%s is violated", check->label);
+    const struct phrase missed = check_missed_words(run, check, goal_text_of_check(run, check));
+    page_section(report->out, id, phrase_capital(missed.text, run->scenario).text);
     bool has_moment = check->result.at >= 0 && check->result.at < report->facts->duration;
-    if (has_moment) {
-        snprintf(at, sizeof at, "At %.6f s.", fact_seconds(check->result.at));
-        page_paragraph(report->out, "faint", at);
-    } else if (check->result.at >= 0) {
-        page_paragraph(report->out, "faint", "Checked at the end of the run.");
-    }
+    page_paragraph(report->out, "faint",
+                   has_moment ? phrase_of("%s at %.6f s.", heading.text, fact_seconds(check->result.at)).text
+                   : check->result.at >= 0 ? phrase_of("%s at the end of the run.", heading.text).text
+                                           : phrase_of("%s.", heading.text).text);
     page_pre(report->out, check->result.detail, VERDICT_DETAIL_BYTES);
     add_witness(report, check);
     html_log_around(report->facts->log, has_moment ? check->result.at : report->facts->duration, report->out);
-    if (!html_request_story(report->run, check, report->out) && has_moment) {
+    if (!html_request_story(run, check, id != NULL, report->out) && has_moment) {
         bool is_of_history = check->system == UINT32_MAX;
         struct scene_wish wish = {.at = check->result.at,
                                   .chosen = is_of_history ? scene_culprit(report->facts, check->result.at) : NODE_NONE,
                                   .chosen_is_now = is_of_history,
-                                  .label = heading,
+                                  .label = heading.text,
                                   .wants_slice = true};
         scene_add_violation_context(&wish, report->facts, &check->result);
         struct scene *scene = scene_new(report->run->scenario, report->run->options.tie_salt, &wish);
         figure_space_time(report->out, report->facts, scene->slice);
-        figure_cluster_view(report->out, report->facts, scene->moment);
+        if (id == NULL || run->scenario->design != NULL) {
+            figure_cluster_view(report->out, report->facts, scene->moment);
+        }
         scene_free(scene);
     }
     page_section_end(report->out);
@@ -233,7 +203,6 @@ static void add_violations(const struct report *report) {
     const struct run_check *first = next_violation(run, NULL);
     uint32_t shown = 1;
     if (run->scenario->design == NULL && (first == NULL || first->result.at >= report->facts->duration)) {
-        add_moment(report);
         add_usual_slice(report);
     }
     if (first == NULL) {
@@ -248,19 +217,21 @@ static void add_violations(const struct report *report) {
 
 /* ---- Tables ---- */
 
-static void add_checks(const struct report *report) {
+static void add_check_table(const struct report *report, bool of_held) {
     static const char *const columns[] = {"check", "verdict", "judged", "finding"};
-    static const char *const expected[] = {"expectation", "verdict"};
     const struct run *run = report->run;
-    page_section(report->out, "checks", "Checks");
     bool has_found = false;
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        has_found = has_found || run->checks[i].violation_expected || run->checks[i].result.detail[0] != '\0';
+    for (const struct run_check *check = run->checks; check < run->checks + run->check_count; check++) {
+        if ((check->result.verdict == VERDICT_HOLDS) == of_held) {
+            has_found = has_found || check->violation_expected || check->result.detail[0] != '\0';
+        }
     }
     page_table(report->out, columns, has_found ? 4 : 3);
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        const struct run_check *check = &run->checks[i];
+    for (const struct run_check *check = run->checks; check < run->checks + run->check_count; check++) {
         char judged[AXIS_LABEL_BYTES];
+        if ((check->result.verdict == VERDICT_HOLDS) != of_held) {
+            continue;
+        }
         page_row(report->out);
         page_cell(report->out, (double)NAN, check->label);
         page_cell_verdict(report->out, check->result.verdict);
@@ -273,6 +244,24 @@ static void add_checks(const struct report *report) {
         page_row_end(report->out);
     }
     page_table_end(report->out);
+}
+
+static void add_checks(const struct report *report) {
+    static const char *const expected[] = {"expectation", "verdict"};
+    const struct run *run = report->run;
+    uint32_t held = 0;
+    for (uint32_t i = 0; i < run->check_count; i++) {
+        held += run->checks[i].result.verdict == VERDICT_HOLDS;
+    }
+    page_section(report->out, "checks", "Checks");
+    if (held < run->check_count) {
+        add_check_table(report, false);
+    }
+    if (held > 0) {
+        text_add(report->out, "<details><summary>%u %s</summary>\n", held, held == 1 ? "check holds" : "checks hold");
+        add_check_table(report, true);
+        text_add(report->out, "</details>\n");
+    }
     if (run->expectation_count > 0) {
         text_add(report->out, "<h3>Expectations</h3>\n");
         page_table(report->out, expected, 2);
@@ -300,7 +289,12 @@ static void add_faults(const struct report *report) {
     if (facts->fault_count == 0) {
         return;
     }
-    page_section(report->out, "faults", "Faults");
+    const bool is_long = facts->fault_count > MOST_UNFOLDED_FAULTS;
+    if (is_long) {
+        page_fold(report->out, "faults", "Faults");
+    } else {
+        page_section(report->out, "faults", "Faults");
+    }
     page_table(report->out, columns, 4);
     for (uint32_t i = 0; i < facts->fault_count && i < MOST_FAULTS; i++) {
         const struct fact_fault *fault = &facts->faults[i];
@@ -321,7 +315,11 @@ static void add_faults(const struct report *report) {
     if (facts->fault_count > MOST_FAULTS) {
         text_add(report->out, "<p class=\"faint\">The first %d of %u.</p>\n", MOST_FAULTS, facts->fault_count);
     }
-    page_section_end(report->out);
+    if (is_long) {
+        page_fold_end(report->out);
+    } else {
+        page_section_end(report->out);
+    }
 }
 
 static bool has_value(const struct measures *measures, const char *name, uint32_t windows) {
@@ -341,7 +339,7 @@ static void add_metrics(const struct report *report) {
     for (uint32_t w = 0; w < windows; w++) {
         columns[w + 1] = measures_window(measures, w)->name;
     }
-    page_section(report->out, "metrics", "Metrics by window");
+    page_fold(report->out, "metrics", "All metrics, by window");
     page_table(report->out, columns, windows + 1);
     for (uint32_t m = 0; m < measures_metric_count(measures) && m < MOST_METRICS; m++) {
         const char *name = measures_metric_name(measures, m);
@@ -360,7 +358,7 @@ static void add_metrics(const struct report *report) {
         page_row_end(report->out);
     }
     page_table_end(report->out);
-    page_section_end(report->out);
+    page_fold_end(report->out);
 }
 
 /* ---- The end ---- */
@@ -385,23 +383,33 @@ static void add_origin(const struct report *report) {
 }
 
 void html_report(const struct html_source *source, struct text *out) {
+    const struct run *run = source->run;
+    const struct course course = course_of(run);
+    const struct sentence sentence = sentence_of(run, &course, NULL);
     struct facts *facts = facts_of_run(source->run);
-    struct report report = {.source = source, .run = source->run, .facts = facts, .out = out};
-    page_begin(out, source->run->scenario->title);
-    add_head(&report);
-    if (source->run->scenario->design != NULL) {
-        html_design(source->run, source->fullness, out);
-    }
-    add_story(&report, "story");
+    struct text body = {0};
+    struct report report = {.source = source, .run = run, .facts = facts, .out = &body};
+    const bool has_told_story = html_finding(run, facts, &sentence, &body);
     add_timeline(&report, "timeline");
+    if (!has_told_story) {
+        add_story(&report, "story");
+    }
     add_violations(&report);
+    if (run->scenario->design != NULL) {
+        html_design(run, source->fullness, &body);
+    }
     add_plots(&report);
     add_checks(&report);
     add_faults(&report);
     add_metrics(&report);
-    html_parameters(source->run->scenario, out);
+    html_parameters(run->scenario, &body);
     add_origin(&report);
+    report.out = out;
+    page_begin(out, run->scenario->title);
+    add_head(&report, &sentence, body.bytes);
+    text_add_bytes(out, body.bytes, body.length);
     page_end(out);
+    text_free(&body);
     facts_free(facts);
 }
 

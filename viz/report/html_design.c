@@ -90,8 +90,10 @@ static void add_locks(const struct run *run, struct text *out) {
 void html_design(const struct run *run, const struct fullness *fullness, struct text *out) {
     struct architecture *architecture = architecture_of_run(run, -1);
     page_section(out, "design", "The design");
+    text_add(out, "<details><summary>The calls of the whole run, in detail</summary>\n");
     page_add_figure(out, &(struct page_figure){PAGE_WIDTH, ARCHITECTURE_HEIGHT, 0, "calls between systems",
                                                draw_architecture, architecture});
+    text_add(out, "</details>\n");
     architecture_free(architecture);
     add_titled(sheet_of_endpoints(run), out);
     add_titled(sheet_of_times(run, true), out);
@@ -102,14 +104,17 @@ void html_design(const struct run *run, const struct fullness *fullness, struct 
     page_section_end(out);
 }
 
-bool html_request_story(const struct run *run, const struct run_check *check, struct text *out) {
+bool html_request_story(const struct run *run, const struct run_check *check, bool is_folded, struct text *out) {
     struct request_story story = request_story_of(run, check);
     bool has_story = story.count > 0;
     for (uint32_t i = 0; i < story.count; i++) {
         page_paragraph(out, "request", story.sentences[i]);
     }
     if (story.event_count > 0) {
+        text_add(out, "<details%s><summary>The steps, with their exact times</summary>\n",
+                 is_folded ? "" : " open=\"\"");
         add_sheet(sheet_of_story(run, &story), out);
+        text_add(out, "</details>\n");
     }
     request_story_free(&story);
     return has_story;

@@ -8,6 +8,6 @@
 void html_design(const struct run *run, const struct fullness *fullness, struct text *out);
 
 /* The requests behind a violated check, and their timeline. Returns false if the check has no such story. */
-bool html_request_story(const struct run *run, const struct run_check *check, struct text *out);
+bool html_request_story(const struct run *run, const struct run_check *check, bool is_folded, struct text *out);
 
 #endif

@@ -1,8 +1,10 @@
 #include "viz/report/html_many.h"
 
 #include "sim/measure/measure.h"
+#include "sim/run/words/phrase.h"
 #include "viz/charts_many/charts_many.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <math.h>
 #include <stdio.h>
@@ -24,6 +26,33 @@ struct report {
 
 /* ---- Head ---- */
 
+/* Names the metric that moves most, with the points at its two ends. */
+static void add_finding(const struct report *report) {
+    const struct many *many = report->many;
+    const struct many_metric *metric;
+    if (many_choose(many, report->choice, &metric, 1) == 0 || !many_metric_moves(many, metric)) {
+        return;
+    }
+    uint32_t least = UINT32_MAX, most = UINT32_MAX;
+    for (uint32_t p = 0; p < many->point_count; p++) {
+        const struct many_value *value = &metric->values[p];
+        if (value->runs > 0 && (least == UINT32_MAX || value->mean < metric->values[least].mean)) {
+            least = p;
+        }
+        if (value->runs > 0 && (most == UINT32_MAX || value->mean > metric->values[most].mean)) {
+            most = p;
+        }
+    }
+    assert(least != UINT32_MAX && most != UINT32_MAX); /* it moves, so it has values */
+    char title[160];
+    many_title(metric, title, sizeof title);
+    page_paragraph(report->out, "finding",
+                   phrase_of("%s: from %s with %s, to %s with %s", title,
+                             phrase_value(metric->unit, metric->values[least].mean).text, many->points[least].name,
+                             phrase_value(metric->unit, metric->values[most].mean).text, many->points[most].name)
+                       .text);
+}
+
 static void add_head(const struct report *report) {
     static const struct page_link sections[] = {
         {"plots", "Plots"}, {"points", "Points"}, {"metrics", "All metrics"}, {"origin", "Run it again"}};
@@ -41,8 +70,9 @@ static void add_head(const struct report *report) {
     const char *class = holds == runs                                 ? "holds"
                         : violated + crashed > 0 || inconclusive == 0 ? "violated"
                                                                       : "inconclusive";
-    text_add(report->out, "<header>\n");
+    text_add(report->out, "<header class=\"of-run\">\n");
     page_head(report->out, many->title, many->question, many->answer);
+    add_finding(report);
     text_add(report->out, "<p><span class=\"verdict %s\">%" PRIu64 " of %" PRIu64 " runs hold</span>", class, holds,
              runs);
     text_add(report->out, "<span class=\"faint\">");
@@ -103,19 +133,20 @@ static void add_plots(const struct report *report) {
     enum { MOST_SIDE_BY_SIDE = 40, MOST_HEAT_MAPS = 3 };
     const struct many *many = report->many;
     const struct many_metric *metrics[MANY_PANELS];
-    uint32_t count = many_choose(many, report->choice, metrics, MANY_PANELS), varied = varied_axes(many);
+    const uint32_t count = many_choose(many, report->choice, metrics, MANY_PANELS), varied = varied_axes(many);
+    const uint32_t moved = many_choose_moved(many, report->choice, metrics, MANY_PANELS);
     page_section(report->out, "plots", "Plots");
+    if (varied > 0) {
+        add_chart(report, sweep_draw, report->choice,
+                  moved <= 2   ? 340
+                  : moved <= 4 ? 640
+                               : 600,
+                  moved * 260.0, "effect of the parameters");
+    }
     if (has_labels(many)) {
         add_chart(report, pacelc_many_draw, report->choice, 460, 640, "PACELC");
     }
-    if (varied > 0) {
-        add_chart(report, sweep_draw, report->choice,
-                  count <= 2   ? 340
-                  : count <= 4 ? 640
-                               : 600,
-                  count * 260.0, "effect of the parameters");
-    }
-    for (uint32_t i = 0; i < count && i < MOST_HEAT_MAPS && varied > 1; i++) {
+    for (uint32_t i = 0; i < moved && i < MOST_HEAT_MAPS && varied > 1; i++) {
         struct many_choice one = {&metrics[i]->name, 1, metrics[i]->window};
         add_chart(report, heat_map_draw, &one, 380, 380, metrics[i]->name);
     }
@@ -127,7 +158,7 @@ static void add_plots(const struct report *report) {
     if (many->point_count > 1) {
         add_chart(report, pareto_draw, report->choice, 460, 400, "trade-off between two metrics");
     }
-    if (many->metric_count > 0 && many->metrics[0].values[0].values != NULL) {
+    if (many->metric_count > 0 && many->metrics[0].values[0].values != NULL && many_has_intervals(many)) {
         add_chart(report, over_seeds_draw, report->choice, 420, 360, "distribution over the seeds");
     }
     page_section_end(report->out);
@@ -184,7 +215,8 @@ static void add_points(const struct report *report) {
     page_table_end(report->out);
     say_cut(report->out, MOST_POINTS, many->point_count);
     char window[80];
-    text_add(report->out, "<p class=\"faint\">Means over the seeds, ± half of their 95%% interval; ");
+    text_add(report->out, "<p class=\"faint\">%s; ",
+             many_has_intervals(many) ? "Means over the seeds, ± half of their 95% interval" : "One run each");
     page_text(report->out, measures_window_words(report->choice->window != NULL ? report->choice->window : "all",
                                                  window, sizeof window));
     text_add(report->out, ".</p>\n");
@@ -233,7 +265,7 @@ static void add_metrics(const struct report *report) {
             columns[column_count++] = "difference";
         }
     }
-    page_section(report->out, "metrics", "All metrics");
+    page_fold(report->out, "metrics", "All metrics");
     page_table(report->out, columns, column_count);
     uint32_t rows = 0;
     for (uint32_t m = 0; m < many->metric_count && rows < MOST_METRICS; m++) {
@@ -260,7 +292,7 @@ static void add_metrics(const struct report *report) {
                        "Differences from the first design, seed by seed, ± half of their 95% interval; * the interval "
                        "excludes 0.");
     }
-    page_section_end(report->out);
+    page_fold_end(report->out);
 }
 
 static void add_checks(const struct report *report) {
@@ -273,7 +305,7 @@ static void add_checks(const struct report *report) {
     if (in_all == 0) {
         return;
     }
-    page_section(report->out, "checks", "Checks and expectations");
+    page_fold(report->out, "checks", "Checks and expectations");
     page_table(report->out, columns, 6);
     for (uint32_t p = 0; p < many->point_count; p++) {
         for (uint32_t i = 0; i < many->points[p].check_count && rows < MOST_CHECKS; i++, rows++) {
@@ -292,7 +324,7 @@ static void add_checks(const struct report *report) {
     }
     page_table_end(report->out);
     say_cut(report->out, rows, in_all);
-    page_section_end(report->out);
+    page_fold_end(report->out);
 }
 
 static void add_failures(const struct report *report) {
@@ -333,8 +365,8 @@ void html_many_report(const struct many *many, const struct many_choice *choice,
     add_head(&report);
     add_plots(&report);
     add_points(&report);
-    add_checks(&report);
     add_failures(&report);
+    add_checks(&report);
     add_metrics(&report);
     page_section(out, "origin", "Provenance");
     page_origin(out, origin, "");

@@ -31,7 +31,15 @@ static const char styles[] =
     "font:15px/1.5 Inter,\"DejaVu Sans\",system-ui,sans-serif;font-feature-settings:\"tnum\",\"calt\" 0}"
     "h1{font-size:24px;line-height:1.3;margin:0 0 8px}h2{font-size:18px;margin:40px 0 12px}"
     "h3{font-size:15px;margin:24px 0 8px}p{margin:0 0 10px;max-width:75ch}"
-    "a{color:var(--blue-t)}.faint{color:var(--faint-t)}.finding{font-size:1.2em;font-weight:600}"
+    "a{color:var(--blue-t)}.faint{color:var(--faint-t)}"
+    ".finding{font-size:25px;line-height:1.2;font-weight:650;max-width:none;margin:8px 0 6px}.cause{max-width:none}"
+    ".of-run h1{font-size:15px;margin:0}.of-run p:not(.finding){max-width:none;margin-bottom:4px}"
+    ".lead{display:grid;grid-template-columns:minmax(0,372fr) minmax(0,680fr);gap:28px;margin-top:20px}"
+    ".lead h2{margin:0 0 6px;line-height:1.3}.lead figure{margin:0}.lead+section h2{margin-top:16px}"
+    "@media screen and (max-width:800px){.lead{grid-template-columns:minmax(0,1fr)}}"
+    ".story td{padding:2px 12px 2px 0;border:0;overflow-wrap:anywhere}"
+    ".story td:first-child{width:1%;white-space:nowrap;color:var(--faint-t)}"
+    "details{margin:8px 0}summary h2{display:inline}section>details:first-child{margin-top:28px}"
     ".verdict{display:inline-block;font-weight:600;margin-right:16px}"
     ".holds{color:var(--green-t)}.violated{color:var(--vermilion-t)}.inconclusive{color:var(--yellow-t)}"
     "figure{margin:0 0 20px}figure>svg{display:block;width:100%;height:auto;stroke-width:1.5}"
@@ -57,7 +65,7 @@ static const char styles[] =
     "#tip{position:fixed;display:none;pointer-events:none;z-index:9;background:var(--paper);color:var(--text);"
     "border:1px solid var(--line);border-radius:6px;padding:6px 10px;font-size:12px;white-space:pre;max-width:90vw}"
     "figure.n{display:none}@media screen and (max-width:700px){figure.w{display:none}figure.n{display:block}"
-    "td:last-child:not([data-v]):not([class]):not(:first-child){min-width:15em}}"
+    "table:not(.story) td:last-child:not([data-v]):not([class]):not(:first-child){min-width:15em}}"
     ".many{columns:2;column-gap:28px}figure,tr,h2,h3{break-inside:avoid}h2,h3{break-after:avoid}";
 
 /* Styles for printing: nothing scrolls, and text is dark. */
@@ -95,6 +103,9 @@ static const char script[] =
     "const hide=()=>{tip.style.display='none'};"
     "addEventListener('scroll',hide,true);addEventListener('blur',hide);addEventListener('keydown',hide);"
     "document.documentElement.addEventListener('pointerleave',hide);"
+    /* A link to a folded section unfolds it. */
+    "const unfold=()=>{const d=document.getElementById(location.hash.slice(1))?.firstElementChild;"
+    "if(d instanceof HTMLDetailsElement)d.open=true};addEventListener('hashchange',unfold);unfold();"
     "const key=(row,i)=>{const c=row.cells[i],v=c.getAttribute('data-v');return v===null?c.textContent:Number(v)};"
     "document.querySelectorAll('th button').forEach(b=>b.addEventListener('click',()=>{"
     "const th=b.parentElement,table=th.closest('table'),body=table.tBodies[0],i=th.cellIndex;"
@@ -199,6 +210,16 @@ void page_section_end(struct text *out) {
     text_add(out, "</section>\n");
 }
 
+void page_fold(struct text *out, const char *id, const char *heading) {
+    text_add(out, "<section id=\"%s\">\n<details><summary><h2>", id);
+    page_text(out, heading);
+    text_add(out, "</h2></summary>\n");
+}
+
+void page_fold_end(struct text *out) {
+    text_add(out, "</details>\n</section>\n");
+}
+
 void page_table(struct text *out, const char *const *columns, uint32_t count) {
     text_add(out, "<div class=\"wide\"><table>\n<thead><tr>");
     for (uint32_t i = 0; i < count; i++) {
@@ -244,9 +265,11 @@ static void add_drawing(struct text *out, const struct page_figure *figure, cons
     struct text error = {0};
     struct canvas *canvas = page_canvas(width, height, figure->title);
     figure->draw(canvas, (struct rect){0, 0, width, height}, figure->context);
-    text_add(out, "<figure class=\"%s\">\n", class);
-    canvas_finish(canvas, out, &error); /* markup cannot fail */
-    text_add(out, "</figure>\n");
+    if (!canvas_is_empty(canvas)) {
+        text_add(out, "<figure class=\"%s\">\n", class);
+        canvas_finish(canvas, out, &error); /* markup cannot fail */
+        text_add(out, "</figure>\n");
+    }
     text_free(&error);
     canvas_free(canvas);
 }

@@ -45,6 +45,9 @@ void page_contents(struct text *out, const struct page_link *links, uint32_t cou
 /* Begins a section with a heading. `id` is its link target, or NULL. */
 void page_section(struct text *out, const char *id, const char *heading);
 void page_section_end(struct text *out);
+/* A section that shows only its heading until the reader opens it. */
+void page_fold(struct text *out, const char *id, const char *heading);
+void page_fold_end(struct text *out);
 
 /* A table whose columns can be sorted by a click. Cells are added row by row. Columns are sorted by `value`; if it
  * is NAN, by the text. */
@@ -57,7 +60,8 @@ void page_table_end(struct text *out);
 
 /*
  * A picture on the page. It is drawn twice, for wide screens and for phones, because a scaled-down copy would be
- * unreadable. `narrow` is its height on a phone; 0 means that the picture is large and is drawn only once.
+ * unreadable. `narrow` is its height on a phone; 0 means that the picture is large and is drawn only once. A chart
+ * that has nothing to show is left out.
  */
 struct page_figure {
     double width, height, narrow;

@@ -44,7 +44,7 @@ void html_parameters(const struct scenario *scenario, struct text *out) {
     cJSON *json = scenario->resolved != NULL ? cJSON_Parse(scenario->resolved) : NULL;
     const cJSON *systems = cJSON_GetObjectItemCaseSensitive(json, "systems");
     uint32_t rows = 0;
-    page_section(out, "parameters", "Parameters");
+    page_fold(out, "parameters", "Parameters");
     page_table(out, columns, 5);
     for (uint32_t s = 0; s < scenario->system_count; s++) {
         const struct system_config *system = &scenario->systems[s];
@@ -56,6 +56,6 @@ void html_parameters(const struct scenario *scenario, struct text *out) {
         }
     }
     page_table_end(out);
-    page_section_end(out);
+    page_fold_end(out);
     cJSON_Delete(json);
 }

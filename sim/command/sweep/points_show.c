@@ -134,8 +134,9 @@ static void show_point(struct store *store, const struct grid *grid, const struc
                        const struct points_view *view, FILE *to) {
     fprintf(to, "\n");
     show_parameters(grid, summary->point, to);
-    fprintf(to, "%s%" PRIu64 " runs: %" PRIu64 " hold", grid->axis_count > 0 ? ": " : "", summary->runs,
-            summary->holds);
+    fprintf(to, "%s%" PRIu64 " %s: %" PRIu64 " %s", grid->axis_count > 0 ? ": " : "", summary->runs,
+            summary->runs == 1 ? "run" : "runs", summary->holds,
+            summary->runs == 1 && summary->holds == 1 ? "holds" : "hold");
     const struct {
         const char *name;
         uint64_t count;

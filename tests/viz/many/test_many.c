@@ -167,8 +167,8 @@ START_TEST(the_front_is_named_and_what_is_better_is_said) {
     struct many_choice choice = {names, 2, NULL};
     struct canvas *canvas = draw("pareto", many, &choice);
     ck_assert(has_label(canvas, "design 0")); /* fastest and most available */
-    ck_assert(has_label(canvas, "write.latency.p99, whole run (less is better)"));
-    ck_assert(has_label(canvas, "write.availability, whole run (more is better; axis does not start at 0)"));
+    ck_assert(has_label(canvas, "p99 of writes (less is better)"));
+    ck_assert(has_label(canvas, "successful writes (more is better; axis does not start at 0)"));
     canvas_free(canvas);
     many_free(many);
 }
@@ -201,7 +201,44 @@ START_TEST(metrics_that_differ_come_first) {
         many->metrics[0].values[p].mean = 1;
     }
     ck_assert_uint_eq(many_choose(many, &no_choice, chosen, 2), 2);
-    ck_assert_str_eq(chosen[0]->name, "write.latency.p99");
+    ck_assert(chosen[0] != &many->metrics[0] && chosen[1] != &many->metrics[0]);
+    many_free(many);
+}
+END_TEST
+
+/* Stale reads go from none to some, the two latencies double and triple, and nothing else moves. */
+START_TEST(a_sweep_draws_what_moved_most_and_nothing_that_stayed) {
+    struct many *many = made_many(&(struct many_shape){.axes = 1, .values = {2}, .runs = 20});
+    static const double ends[][2] = {{1, 2}, {1, 3}, {0, 0.03}, {1, 1}, {0.2, 0.201}, {8, 8}};
+    const struct many_metric *chosen[MANY_PANELS];
+    for (uint32_t m = 0; m < sizeof ends / sizeof ends[0]; m++) {
+        for (uint32_t p = 0; p < 2; p++) {
+            const double mean = ends[m][p];
+            many->metrics[m].values[p] = (struct many_value){.runs = 20, .mean = mean, .low = mean, .high = mean};
+        }
+    }
+    ck_assert_uint_eq(many_choose_moved(many, &no_choice, chosen, MANY_PANELS), 3);
+    ck_assert_str_eq(chosen[0]->name, "read.stale.share");
+    ck_assert_str_eq(chosen[1]->name, "write.latency.p99");
+    struct canvas *canvas = draw("sweep", many, &no_choice);
+    ck_assert(has_label(canvas, "Stale reads") && !has_label(canvas, "Messages per operation"));
+    canvas_free(canvas);
+    many_free(many);
+}
+END_TEST
+
+START_TEST(a_varied_setting_is_named_in_words) {
+    static const char *const labels[][2] = {{"network.links.0.latency.lognormal.median", "median latency of link 1"},
+                                            {"systems.store.disk.sync", "disk sync time of store"},
+                                            {"systems.my_db.params.w", "write quorum W of my_db"},
+                                            {"workload.arrivals.poisson", "load"},
+                                            {"faults.1.for", "length of fault 2"},
+                                            {"duration", "duration"},
+                                            {"", ""}};
+    struct many *many = many_new();
+    for (size_t i = 0; i < sizeof labels / sizeof labels[0]; i++) {
+        ck_assert_str_eq(many_label_of(many, labels[i][0]), labels[i][1]);
+    }
     many_free(many);
 }
 END_TEST
@@ -278,7 +315,7 @@ START_TEST(what_it_was_made_for_is_drawn_where_nothing_usual_is) {
     struct many *many = many_of_comparison("nines.json", json, &error);
     ck_assert_msg(many != NULL, "%s", error.bytes);
     struct canvas *canvas = draw("designs", many, &no_choice);
-    ck_assert(has_label(canvas, "nines, whole run") && has_label(canvas, "cost.per_hour, whole run"));
+    ck_assert(has_label(canvas, "Nines") && has_label(canvas, "Cost per hour"));
     canvas_free(canvas);
     canvas = draw("pareto", many, &no_choice);
     ck_assert(has_label(canvas, "2 of 3 have values of both; filled and dashed: their Pareto front"));
@@ -396,6 +433,8 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, the_front_is_named_and_what_is_better_is_said);
     tcase_add_test(tests, pacelc_has_a_place_for_each_design_and_the_label_that_most_runs_bear);
     tcase_add_test(tests, metrics_that_differ_come_first);
+    tcase_add_test(tests, a_sweep_draws_what_moved_most_and_nothing_that_stayed);
+    tcase_add_test(tests, a_varied_setting_is_named_in_words);
     tcase_add_test(tests, published_figures_stand_beside_ours);
     tcase_add_test(tests, the_json_of_a_comparison_is_read);
     tcase_add_test(tests, what_it_was_made_for_is_drawn_where_nothing_usual_is);

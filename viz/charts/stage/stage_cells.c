@@ -40,9 +40,15 @@ static void sort_cells(struct table *table) {
 static void draw_indices(const struct table *table) {
     const struct stage *stage = table->view->stage;
     struct stage_label label = {.anchor = ANCHOR_MIDDLE, .style = TYPE_AXIS, .ink = INK_FAINT};
+    double free_from = -INFINITY; /* in narrow columns, only some indices are written */
     for (uint32_t c = 0; c < STAGE_COLUMNS; c++) {
         label.at = (struct point){column_x(table, c) + table->width / 2, table->top - INDICES / 2.0};
-        stage_draw_label(table->view->canvas, table->area, label, phrase_of("%" PRIu64, stage->columns[c]).text);
+        const struct phrase index = phrase_of("%" PRIu64, stage->columns[c]);
+        const double half = canvas_measure(table->view->canvas, TYPE_AXIS, index.text) / 2;
+        if (label.at.x - half >= free_from) {
+            stage_draw_label(table->view->canvas, table->area, label, index.text);
+            free_from = label.at.x + half + 6;
+        }
         if (c > 0 && is_after_gap(stage, c) && !is_after_gap(stage, c - 1)) {
             const double x = column_x(table, c) - COLUMN_GAP / 2.0;
             for (int dot = -1; dot <= 1; dot++) {

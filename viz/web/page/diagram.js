@@ -290,7 +290,7 @@ export class Diagram {
         note.classList.remove('is-below');
         if (note.hidden || room === 0) return;
         const point = (/** @type {{x: number, y: number}} */ { x, y }) => ({ x: zoom.x + x * zoom.scale, y: zoom.y + y * zoom.scale });
-        const scaled = (/** @type {Rect} */ rect) => ({ ...point(rect), width: rect.width * zoom.scale, height: rect.height * zoom.scale });
+        const scaled = (/** @type {Rect} */ rect) => ({ x: point(rect).x - 10, y: point(rect).y, width: rect.width * zoom.scale + 20, height: rect.height * zoom.scale });
         const { offsetWidth: width, offsetHeight: height } = note, places = [], box = this.rects.get((this.stepNote ?? this.runNote)?.box ?? '');
         const edges = new Set([...this.rects.values()].map(rect => point(rect).x));
         for (const x of zoom.isZoomed() ? [] : [...edges, ...Array.from({ length: room / 24 }, (_, step) => 24 * step)]) {

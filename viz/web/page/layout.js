@@ -58,6 +58,7 @@ function cost(cells, arrows, room, earlier, isSource) {
         const was = earlier[index];
         rows = Math.max(rows, row + 1);
         sum += (isSource[index] ? 3 : 0.01) * (room.isDownward ? row : column) + (isSource[index] ? 0.3 * column : 0) + 0.004 * (row + column);
+        if (!room.isDownward && row >= room.rows) sum += 2.5; /* so that a row that does not fit empties box by box */
         if (was && (was[0] !== column || was[1] !== row)) sum += 0.06;
     });
     return sum + 0.2 * rows + (room.isDownward ? 1.5 : 4) * Math.max(rows - room.rows, 0);

@@ -1,0 +1,134 @@
+#include "viz/report/html_finding.h"
+
+#include "viz/board/follow.h"
+#include "viz/charts/chart.h"
+#include "viz/charts/charts.h"
+#include "viz/report/html_page.h"
+#include "viz/run/scene.h"
+
+#include <stdlib.h>
+
+enum { PICTURE_WIDTH = 680, PICTURE_HEIGHT = 440 };
+
+void html_sentence(const struct sentence *sentence, struct text *out) {
+    static const char *const classes[] = {[TONE_PLAIN] = "", [TONE_GOOD] = "holds", [TONE_BAD] = "violated"};
+    text_add(out, "<p class=\"finding\"><span class=\"%s\">", classes[sentence->tone]);
+    page_text(out, sentence->lead.text);
+    text_add(out, "</span>");
+    page_text(out, sentence->rest.text);
+    text_add(out, "</p>\n");
+    if (sentence->cause.text[0] != '\0') {
+        page_paragraph(out, "cause", sentence->cause.text);
+    }
+}
+
+/* ---- The story ---- */
+
+static void add_line(const char *time, const char *words, const char *class, struct text *out) {
+    text_add(out, "<tr class=\"%s\"><td>", class);
+    page_text(out, time);
+    text_add(out, "</td><td>");
+    page_text(out, words);
+    text_add(out, "</td></tr>\n");
+}
+
+void html_story(const struct story *story, struct text *out) {
+    if (story->count == 0) {
+        page_paragraph(out, "faint", "Only normal load.");
+        return;
+    }
+    text_add(out, "<table class=\"story\"><tbody>\n");
+    for (const struct story_line *line = story->lines; line < story->lines + story->count; line++) {
+        char at[32];
+        if (line->left_out > 0) {
+            add_line("", phrase_of("(%u more events)", line->left_out).text, "faint", out);
+        }
+        units_print_moment(at, sizeof at, line->at);
+        add_line(at, line->text, line->is_violation ? "violated" : "", out);
+    }
+    text_add(out, "</tbody></table>\n");
+}
+
+static void add_request(const struct followed *followed, struct text *out) {
+    text_add(out, "<table class=\"story\"><tbody>\n");
+    for (uint32_t i = 0; i < followed->count; i++) {
+        const struct told_step *step = &followed->steps[i];
+        add_line(step->time.text, step->words.text, step->is_central ? "violated" : "", out);
+    }
+    if (followed->left_out > 0) {
+        add_line("", phrase_of("(%u more steps)", followed->left_out).text, "faint", out);
+    }
+    text_add(out, "</tbody></table>\n");
+}
+
+/* ---- The picture ---- */
+
+struct nodes_drawing {
+    const struct facts *facts;
+    const struct moment *moment;
+};
+
+static void draw_nodes(struct canvas *canvas, struct rect area, const void *context) {
+    const struct nodes_drawing *drawing = context;
+    char at[32];
+    units_print_moment(at, sizeof at, drawing->moment->at);
+    const double top = chart_head(canvas, area, phrase_of("The nodes at %s", at).text, NULL);
+    cluster_view_draw(canvas, (struct rect){area.x, area.y + top, area.width, area.height - top}, drawing->facts,
+                      drawing->moment);
+}
+
+static void add_nodes(const struct run *run, const struct facts *facts, struct text *out) {
+    const struct scene_wish wish = {
+        .at = scene_usual_moment(facts), .is_about = !scene_has_violation(facts), .chosen = NODE_NONE};
+    struct scene *scene = scene_new(run->scenario, run->options.tie_salt, &wish);
+    page_add_figure(out, &(struct page_figure){PICTURE_WIDTH, PICTURE_HEIGHT, PICTURE_HEIGHT, "the nodes at that time",
+                                               draw_nodes, &(struct nodes_drawing){facts, scene->moment}});
+    scene_free(scene);
+}
+
+static void draw_architecture(struct canvas *canvas, struct rect area, const void *context) {
+    architecture_draw(canvas, area, context);
+}
+
+/* When the trouble is best seen; -1: the picture is of the whole run. */
+static sim_time moment_of(const struct run *run, const struct sentence *sentence) {
+    if (sentence->check != NULL && sentence->check->result.at > 0 && sentence->check->result.at < run->ended) {
+        return sentence->check->result.at;
+    }
+    const struct interval period = sentence->period;
+    const sim_time middle = period.from + (period.until - period.from) / 2;
+    return sentence->tone == TONE_BAD && middle > 0 && middle <= run->ended ? middle : -1;
+}
+
+static void add_architecture(const struct run *run, const struct sentence *sentence, struct text *out) {
+    struct architecture *architecture = architecture_of_run(run, moment_of(run, sentence));
+    page_add_figure(out, &(struct page_figure){PICTURE_WIDTH, PICTURE_HEIGHT, 0, "calls between systems at that time",
+                                               draw_architecture, architecture});
+    architecture_free(architecture);
+}
+
+bool html_finding(const struct run *run, const struct facts *facts, const struct sentence *sentence, struct text *out) {
+    const bool is_design = run->scenario->design != NULL;
+    struct followed followed = {.count = 0};
+    if (is_design && sentence->tone == TONE_BAD) {
+        followed = followed_of(run, sentence, -1);
+    }
+    text_add(out, "<div class=\"lead\">\n");
+    if (followed.count > 0) {
+        page_section(out, "request", followed.title.text);
+        add_request(&followed, out);
+    } else {
+        page_section(out, "story", "What happened");
+        html_story(&facts->story, out);
+    }
+    page_section_end(out);
+    text_add(out, "<div id=\"stage\">\n");
+    if (is_design) {
+        add_architecture(run, sentence, out);
+    } else {
+        add_nodes(run, facts, out);
+    }
+    text_add(out, "</div>\n</div>\n");
+    free(followed.steps);
+    return followed.count == 0;
+}

@@ -1,0 +1,17 @@
+/* The first screen of a run's report: the sentence about the run, its story, and a picture of the same moment. */
+#ifndef VIZ_REPORT_HTML_FINDING_H
+#define VIZ_REPORT_HTML_FINDING_H
+
+#include "sim/run/words/sentence.h"
+#include "viz/run/facts.h"
+
+void html_sentence(const struct sentence *sentence, struct text *out);
+
+/* If a design has trouble, the story is that of one request; otherwise it is that of the run. Returns true if it has
+ * told the run's story. */
+bool html_finding(const struct run *run, const struct facts *facts, const struct sentence *sentence, struct text *out);
+
+/* The run's story, as a table. */
+void html_story(const struct story *story, struct text *out);
+
+#endif
