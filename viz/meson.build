@@ -16,6 +16,7 @@ viz_sources = [
   'board/note.c',
   'board/question.c',
   'board/step_times.c',
+  'board/weak_spot.c',
   'canvas/axis.c',
   'canvas/canvas.c',
   'canvas/markup.c',

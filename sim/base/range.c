@@ -1,5 +1,7 @@
 #include "sim/base/range.h"
 
+#include "sim/base/room.h"
+
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -150,6 +152,10 @@ size_t range_map(const char *name, struct range range, size_t end) {
 
 size_t range_affordable(uint64_t bytes) {
     return (size_t)bytes;
+}
+
+size_t room_for_state(void) {
+    return range_affordable(ROOM_FOR_STATE);
 }
 
 bool range_is_scarce(void) {

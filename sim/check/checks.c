@@ -425,9 +425,11 @@ const struct check checks[] = {
      .met = "a transaction's messages arrive all or not at all",
      .missed = "only a part of a transaction arrives",
      .meaning =
-         "Each consumer group receives all messages of a transaction or none, and none if the transaction failed",
+         "Each consumer group receives all messages of a transaction or none, and none if the transaction failed. "
+         "With two tables of services (\"of\"): each request has an effect in both or in neither",
      .is_eventual = true,
      .judge = judge_together,
+     .about = CHECK_ABOUT_TABLES,
      OF_MESSAGES},
     {.name = "offsets",
      .met = "all readers see the same log",

@@ -35,6 +35,7 @@ struct journal_state {
     uint32_t *transaction_records; /* by number, less 1; only if steps are kept */
     uint32_t transaction_capacity, lock_wait_capacity, deadlock_capacity;
     struct number_map open_waits; /* indices of lock waits, plus 1, by the session and sequence of their statement */
+    bool *are_taken;              /* by table: some step takes its elements */
     bool *are_rewritten;          /* by table: a handler reads it and writes it, so versions matter */
     /* The rest is only used if a share of the keys is judged. */
     const struct load *load; /* NULL: all are judged */
@@ -267,8 +268,10 @@ void journal_add_member(struct journal *journal, uint64_t batch, uint64_t member
 
 /* ---- Backlogs ---- */
 
-static uint32_t count_ranks(const struct design_table *table) {
-    return table->kind == TABLE_LISTS ? 1 : table->consumer_count;
+/* A list that no step takes from is data, and not work. */
+static uint32_t count_ranks(const struct journal *journal, uint32_t index) {
+    const struct design_table *table = &journal->design->tables[index];
+    return table->kind == TABLE_LISTS ? (uint32_t)journal->state->are_taken[index] : table->consumer_count;
 }
 
 /* The consumers of a queue without groups compete for its messages, so they have one backlog. */
@@ -277,7 +280,7 @@ static uint32_t ranks_like(const struct design_table *table, uint32_t rank) {
 }
 
 static void change_backlog(struct journal *journal, uint32_t table, uint32_t ranks, int64_t by) {
-    uint32_t count = count_ranks(&journal->design->tables[table]);
+    uint32_t count = count_ranks(journal, table);
     int64_t longest = 0, *backlogs = journal->state->backlogs[table];
     for (uint32_t rank = 0; rank < count; rank++) {
         backlogs[rank] += (ranks >> rank & 1) != 0 ? by : 0;
@@ -593,7 +596,11 @@ struct journal *journal_new(struct cluster *cluster, const struct service_design
     state->lives = arena_alloc(arena, cluster_node_count(cluster) * sizeof *state->lives);
     state->draws = arena_alloc(arena, (design->step_count + 1) * sizeof *state->draws);
     state->are_rewritten = arena_alloc(arena, (design->table_count + 1) * sizeof *state->are_rewritten);
+    state->are_taken = arena_alloc(arena, (design->table_count + 1) * sizeof *state->are_taken);
     for (uint32_t i = 0; i < design->step_count; i++) {
+        if (design->steps[i].kind == STEP_TAKE) {
+            state->are_taken[design->steps[i].table] = true;
+        }
         if (design->steps[i].is_remembered) {
             state->are_rewritten[design->steps[i].table] = true;
         }

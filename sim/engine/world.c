@@ -1,6 +1,7 @@
 #include "sim/engine/world.h"
 
 #include "sim/base/hash.h"
+#include "sim/base/room.h"
 #include "sim/engine/internal.h"
 
 #include <assert.h>
@@ -17,8 +18,8 @@ enum { SLOT_TIMER = 254, SLOT_DEAD = 255 };
 #define USUAL_PLACE ((void *)(uintptr_t)UINT64_C(0x200000000000))
 
 struct world *world_new(struct world_options options) {
-    size_t state_bytes = options.state_bytes != 0 ? options.state_bytes : range_affordable(UINT64_C(16) << 30);
-    size_t record_bytes = options.record_bytes != 0 ? options.record_bytes : range_affordable(UINT64_C(64) << 30);
+    size_t state_bytes = options.state_bytes != 0 ? options.state_bytes : room_for_state();
+    size_t record_bytes = options.record_bytes != 0 ? options.record_bytes : range_affordable(ROOM_FOR_RECORDS);
     size_t inputs_bytes = state_bytes / 8 & ~(size_t)(RANGE_PAGE - 1);
     state_bytes = (state_bytes - inputs_bytes) & ~(size_t)(RANGE_PAGE - 1);
     struct range range = range_reserve("the state of a run", USUAL_PLACE, state_bytes + inputs_bytes + record_bytes);

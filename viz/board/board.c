@@ -14,9 +14,17 @@ struct board board_of(const struct run *run, const struct facts *facts, const st
     return board;
 }
 
+/* The time over which the sentence and the goals are measured, unless they name another. */
+static struct phrase span_words(const struct board *board) {
+    const struct scenario *scenario = board->run->scenario;
+    return phrase_of("over the whole run, from %s to %s", phrase_clock(scenario->warmup).text,
+                     phrase_clock(board->run->ended).text);
+}
+
 static void put_sentence(const struct board *board, struct json_writer *json) {
     json_begin_object(json, "sentence");
     sentence_put(&board->sentence, json);
+    json_put_string(json, "span", span_words(board).text);
     json_put_bool(json, "can_follow", follow_is_possible(board->run, &board->course));
     json_end(json);
 }
@@ -72,6 +80,8 @@ static void put_glance(const struct run *run, const struct readings *readings, s
     struct glance glance = glance_at(run, readings, at);
     json_begin_object(json, NULL);
     json_put_string(json, "clock", phrase_clock(at).text);
+    json_put_format(json, "span", "from %s to %s", phrase_clock(glance.architecture->from).text,
+                    phrase_clock(glance.architecture->until).text);
     boxes_put(&glance, slow_s, json);
     put_note(&glance, json);
     json_end(json);

@@ -21,7 +21,7 @@ struct board board_of(const struct run *run, const struct facts *facts, const st
 
 /* Writes an object about the whole run. `now` is its outcome, and `before` that of the run before, or NULL.
  *
- *   sentence  {lead, rest, tone: bad|good|plain, cause, can_follow}
+ *   sentence  {lead, rest, tone: bad|good|plain, cause, span: the time that it covers, can_follow}
  *   goals     see goals.h
  *   change    see change.h; null without `before`
  *   duration, begins, opening, pace [{from, to, speed}]; see viz/run/pace.h
@@ -41,6 +41,7 @@ void board_put_run(const struct board *board, const struct run_outcome *now, con
 /* Writes an object about the second before `at`.
  *
  *   clock     "28 s"
+ *   span      "from 27 s to 28 s"
  *   boxes     {ID: {number, detail, tone: bad|plain, nodes: [up|leader|slow|cut|down]}}; at most 64 nodes are listed
  *   arrows    {ID: {rate, failing: a share, waiting: a number of calls, words}}
  *   note      {box, title, words}, or null */

@@ -3,13 +3,12 @@
 #include "sim/base/memory.h"
 #include "sim/format/json.h"
 #include "sim/scenario/edit/edit.h"
-#include "sim/search/weak_spot/weak_spot.h"
 #include "viz/board/note.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-static struct scenario *read_text(const struct search_order *order, const char *text) {
+struct scenario *finding_read_text(const struct search_order *order, const char *text) {
     struct text errors = {0};
     struct scenario *scenario =
         scenario_parse(text, strlen(text), order->path, &(struct scenario_options){.models = order->models}, &errors);
@@ -18,7 +17,7 @@ static struct scenario *read_text(const struct search_order *order, const char *
 }
 
 struct scenario *finding_begin(const struct search_order *order, struct json_writer *json) {
-    struct scenario *scenario = read_text(order, order->text);
+    struct scenario *scenario = finding_read_text(order, order->text);
     if (scenario == NULL) {
         finding_put_error("The scenario has errors. Mend them first.", json);
     } else if (scenario_has_programs(scenario)) {
@@ -36,17 +35,18 @@ bool finding_goes_on(const struct search_order *order, double share, const char 
 struct scenario *finding_read(const struct search_order *order, const cJSON *tree) {
     struct text text = {0};
     json_print(tree, &text);
-    struct scenario *scenario = read_text(order, text.bytes);
+    struct scenario *scenario = finding_read_text(order, text.bytes);
     text_free(&text);
     return scenario;
 }
 
-static char *bake(const struct search_order *order, cJSON *sets, const cJSON *faults) {
+char *finding_bake(const struct search_order *order, struct finding_change change) {
     struct text edit = {0}, answer = {0};
     cJSON *wanted = cJSON_CreateObject();
     cJSON_AddStringToObject(wanted, "do", "bake");
-    cJSON_AddItemToObject(wanted, "sets", sets);
-    cJSON_AddItemToObject(wanted, "faults", faults != NULL ? cJSON_Duplicate(faults, true) : cJSON_CreateArray());
+    cJSON_AddItemToObject(wanted, "sets", change.sets);
+    cJSON_AddItemToObject(wanted, "faults", cJSON_Duplicate(change.faults, true));
+    cJSON_AddItemToObject(wanted, "goals", cJSON_Duplicate(change.goals, true));
     json_print(wanted, &edit);
     edit_apply(order->path, order->text, edit.bytes, order->models, &(struct json_writer){.out = &answer});
     cJSON *edited = cJSON_Parse(answer.bytes);
@@ -58,9 +58,9 @@ static char *bake(const struct search_order *order, cJSON *sets, const cJSON *fa
     return text;
 }
 
-char *finding_play(const struct search_order *order, cJSON *sets, const cJSON *faults, struct sentence *sentence) {
-    char *text = bake(order, sets, faults);
-    struct scenario *scenario = text != NULL ? read_text(order, text) : NULL;
+char *finding_play(const struct search_order *order, struct finding_change change, struct sentence *sentence) {
+    char *text = finding_bake(order, change);
+    struct scenario *scenario = text != NULL ? finding_read_text(order, text) : NULL;
     if (scenario != NULL) {
         struct readings readings;
         struct run *run = run_prepare(scenario, &(struct run_options){.keep_probes = true});
@@ -91,35 +91,4 @@ void finding_put_error(const char *words, struct json_writer *json) {
     json_begin_object(json, NULL);
     json_put_string(json, "error", words);
     json_end(json);
-}
-
-static void put_nothing(const struct weak_spot *spot, struct json_writer *json) {
-    const struct sentence told = {
-        .lead = phrase_of(spot->has_own_weakness ? "No further weak spot was found" : "No weak spot was found"),
-        .rest = phrase_of(" in %u runs with faults", spot->tries),
-        .cause = phrase_of("That is no proof: a hunt on the command line tries thousands.")};
-    finding_put(&told, NULL, json);
-}
-
-void search_weak_spot(const struct search_order *order, struct json_writer *json) {
-    struct scenario *scenario = finding_begin(order, json);
-    if (scenario == NULL) {
-        return;
-    }
-    const struct weak_spot_order asked = {order->models, order->progress, order->context};
-    const struct weak_spot spot = weak_spot_find(scenario, &asked);
-    struct sentence shown = {0};
-    char *text = spot.faults != NULL ? finding_play(order, spot.sets, spot.faults, &shown) : NULL;
-    if (text != NULL) {
-        finding_put(&shown, text, json);
-    } else if (spot.is_stopped) {
-        finding_put_error("The search ended early.", json);
-    } else if (spot.faults == NULL) {
-        put_nothing(&spot, json);
-    } else {
-        finding_put_error("A goal broke, but the faults do not fit into this text.", json);
-    }
-    free(text);
-    cJSON_Delete(spot.faults);
-    scenario_free(scenario);
 }

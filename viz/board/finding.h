@@ -11,12 +11,18 @@
 struct scenario *finding_begin(const struct search_order *order, struct json_writer *json);
 bool finding_goes_on(const struct search_order *order, double share, const char *words);
 
-struct scenario *finding_read(const struct search_order *order, const cJSON *tree); /* NULL: it is not valid */
+struct scenario *finding_read_text(const struct search_order *order, const char *text); /* NULL: it is not valid */
+struct scenario *finding_read(const struct search_order *order, const cJSON *tree);     /* likewise */
 
-/* Applies `sets`, an array of "path=value" that it frees, to the user's text, adds `faults` unless it is NULL, and runs
- * the result. Returns the text, to be freed; the sentence's `check` is NULL. Returns NULL if the text does not allow
- * these changes. */
-char *finding_play(const struct search_order *order, cJSON *sets, const cJSON *faults, struct sentence *sentence);
+struct finding_change {
+    cJSON *sets;                 /* strings "path=value"; the function that gets them frees them */
+    const cJSON *faults, *goals; /* arrays to add, or NULL */
+};
+
+/* The user's text with these changes, to be freed; NULL if it does not allow them. */
+char *finding_bake(const struct search_order *order, struct finding_change change);
+/* The same, and runs the result. The sentence's `check` is NULL. */
+char *finding_play(const struct search_order *order, struct finding_change change, struct sentence *sentence);
 
 void finding_put(const struct sentence *sentence, const char *text, struct json_writer *json);
 void finding_put_error(const char *words, struct json_writer *json);

@@ -1,6 +1,7 @@
 /* "Find the limit" (search.h). */
 #include "viz/board/finding.h"
 
+#include "sim/design/design.h"
 #include "sim/format/json.h"
 #include "sim/run/words/metric_words.h"
 #include "sim/study/capacity/capacity.h"
@@ -9,7 +10,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { USUAL_RUNS = 12 };
+enum {
+    USUAL_RUNS = 12,
+    FEW_REQUESTS = 50000,  /* beyond these, a run is shortened if it can be, because people are waiting */
+    MOST_REQUESTS = 400000 /* the page plays the last run with all its steps, which take some kilobytes a request */
+};
+#define SHORT_LOAD (20 * SIM_SECOND)
 
 struct watcher {
     const struct search_order *order;
@@ -72,7 +78,7 @@ static char *play_at(const struct search_order *order, const struct scenario *sc
         }
         text_free(&set);
     }
-    return finding_play(order, sets, NULL, sentence);
+    return finding_play(order, (struct finding_change){.sets = sets}, sentence);
 }
 
 /* The run's own occasion would name the load again. */
@@ -94,7 +100,7 @@ static struct phrase fullest_words(const struct capacity *capacity) {
 }
 
 static void put_capacity(const struct search_order *order, const struct scenario *scenario,
-                         const struct capacity *capacity, struct json_writer *json) {
+                         const struct capacity *capacity, bool is_shortened, struct json_writer *json) {
     const char *goals = bounds_metric(scenario) ? "The goals are met" : "99% of the requests succeed";
     struct sentence told = {0}, shown = {0};
     char *text = capacity->outcome != CAPACITY_UNLIMITED ? play_at(order, scenario, capacity->failed, &shown) : NULL;
@@ -108,6 +114,10 @@ static void put_capacity(const struct search_order *order, const struct scenario
         told.lead = phrase_of("%s up to %s", goals, load_words(capacity, capacity->held).text);
         told.rest = phrase_of("; your load was %s", phrase_count(capacity->own).text);
         told.cause = phrase_of("%s%s", fullest_words(capacity).text, failure.text);
+        if (is_shortened) {
+            told.cause = phrase_of("%s To afford that load, the run now lasts %s.", told.cause.text,
+                                   phrase_clock(scenario->duration).text);
+        }
         told.tone = capacity->held >= capacity->own ? TONE_PLAIN : TONE_BAD;
     } else if (capacity->outcome == CAPACITY_NONE) {
         told = (struct sentence){.lead = phrase_of("Less load does not help"), .cause = failure, .tone = TONE_BAD};
@@ -115,35 +125,84 @@ static void put_capacity(const struct search_order *order, const struct scenario
         text = NULL;
     } else {
         told.lead = phrase_of("%s even at %s", goals, load_words(capacity, capacity->load.value).text);
-        told.cause = phrase_of("That is the most that a run of this length can afford.");
+        told.cause =
+            phrase_of("A page cannot afford more in a run of this length. Shorten it, or use “spacelike capacity”.");
     }
     finding_put(&told, text, json);
     free(text);
 }
 
-void search_limit(const struct search_order *order, struct json_writer *json) {
+/* The length of a run with the same start, and just enough of the load; 0 if the scenario has times of its own, or is
+ * not much longer. */
+static sim_time short_length(const struct scenario *scenario) {
+    sim_time begins = scenario->warmup;
+    bool is_steady = scenario->fault_count == 0 && scenario->phase_count == 0 &&
+                     (scenario->design == NULL || scenario->design->ticker_count == 0);
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        const struct workload_config *it = &scenario->workloads[i];
+        is_steady = is_steady && it->until >= scenario->duration && it->ramp_count == 0;
+        begins = it->from > begins ? it->from : begins;
+    }
+    for (uint32_t i = 0; i < scenario->expectation_count; i++) {
+        is_steady = is_steady && scenario->expectations[i].until == 0;
+    }
+    return is_steady && scenario->duration > begins + 2 * SHORT_LOAD ? begins + SHORT_LOAD : 0;
+}
+
+/* The text of such a run, to be freed; NULL: there is none. */
+static char *shorten(const struct search_order *order, const struct scenario *scenario) {
+    char length[32];
+    if (short_length(scenario) == 0) {
+        return NULL;
+    }
+    units_write_duration(length, sizeof length, short_length(scenario));
+    cJSON *sets = cJSON_CreateArray();
+    cJSON_AddItemToArray(sets, cJSON_CreateString(phrase_of("duration=%s", length).text));
+    return finding_bake(order, (struct finding_change){.sets = sets});
+}
+
+/* `start` is 0, or the load that has held in a longer run. */
+static void search_from(const struct search_order *order, struct watcher *watcher, double start,
+                        struct json_writer *json) {
     struct scenario *scenario = finding_begin(order, json);
     if (scenario == NULL) {
         return;
     }
     const bool has_load = load_dial_of(scenario).own > 0;
     struct scenario *bounded = has_load && !bounds_metric(scenario) ? with_usual_goals(order, scenario) : NULL;
-    struct watcher watcher = {.order = order};
     const struct capacity_options options = {.models = order->models,
                                              .first_seed = scenario->seed,
                                              .seed_count = 1,
+                                             .start = start,
+                                             .most_operations =
+                                                 short_length(scenario) > 0 ? FEW_REQUESTS : MOST_REQUESTS,
                                              .progress = on_progress,
-                                             .context = &watcher};
+                                             .context = watcher};
     struct capacity capacity;
     struct text errors = {0};
-    if (capacity_find(bounded != NULL ? bounded : scenario, &options, &capacity, &errors)) {
-        put_capacity(order, scenario, &capacity, json);
-    } else {
+    struct search_order shorter = *order;
+    char *text = NULL;
+    if (!capacity_find(bounded != NULL ? bounded : scenario, &options, &capacity, &errors)) {
         finding_put_error(
-            watcher.runs == 0 ? "This scenario has no load that could be raised." : "The search ended early.", json);
+            watcher->runs == 0 ? "This scenario has no load that could be raised." : "The search ended early.", json);
+    } else {
+        shorter.text = text = capacity.outcome == CAPACITY_UNLIMITED ? shorten(order, scenario) : NULL;
+        if (text == NULL) {
+            put_capacity(order, scenario, &capacity, start > 0, json);
+        }
     }
+    const double held = capacity.held;
     capacity_free(&capacity);
     text_free(&errors);
     scenario_free(bounded);
     scenario_free(scenario);
+    if (text != NULL) {
+        search_from(&shorter, watcher, held, json);
+        free(text);
+    }
+}
+
+void search_limit(const struct search_order *order, struct json_writer *json) {
+    struct watcher watcher = {.order = order};
+    search_from(order, &watcher, 0, json);
 }

@@ -104,6 +104,7 @@ static bool tell_threads(const struct glance *glance, uint32_t system, struct no
     }
     *note = cause(system, phrase_of("%s has no free thread", name_of(glance, system)),
                   phrase_of("so %s requests wait", phrase_count(it->without_thread).text));
+    note->is_momentary = true;
     return true;
 }
 
@@ -143,13 +144,13 @@ static bool tell_blame(const struct glance *glance, uint32_t system, bool needs_
     const struct phrase calls =
         from->model == NULL
             ? phrase_of("requests")
-            : phrase_of("%s from %s",
+            : phrase_of("%s from %s to it",
                         consumer_of(glance, call->from - glance->first_system) == system ? "messages" : "calls",
                         from->name);
     const struct phrase effect =
         architecture_waits(call) ? phrase_of("%s %s wait", phrase_count(call->waiting).text, calls.text)
         : call->failed >= 1      ? phrase_of("all %s fail", calls.text)
-                                 : phrase_of("%s of the %s fail", phrase_share(call->failed).text, calls.text);
+                                 : phrase_of("%s of the %s now fail", phrase_share(call->failed).text, calls.text);
     if (fault == NULL) {
         *note = cause(system,
                       phrase_of("%s %s", name_of(glance, system),
@@ -158,10 +159,12 @@ static bool tell_blame(const struct glance *glance, uint32_t system, bool needs_
         note->weight = from->model != NULL ? NOTE_PLACE : NOTE_STATE;
     } else if (fault->end > glance->at) {
         *note = cause(system, fault_state_words(glance->run, fault), phrase_of("so %s", effect.text));
+        note->fault = from->model == NULL && !architecture_waits(call) ? fault : NULL;
     } else {
         *note = cause(system, phrase_of("%s is recovering", name_of(glance, system)), phrase_of("but %s", effect.text));
         note->weight = NOTE_STATE;
     }
+    note->is_momentary = true;
     return true;
 }
 
@@ -197,6 +200,7 @@ static bool tell_backlog(const struct glance *glance, uint32_t system, struct no
                   phrase_of("%s %s", name_of(glance, consumer),
                             it->backlog < it->backlog_before ? "is catching up" : "does not keep up"),
                   phrase_of("and %s messages wait in %s", phrase_count(it->backlog).text, name_of(glance, system)));
+    note->is_momentary = true;
     return true;
 }
 
@@ -214,6 +218,38 @@ struct note note_of(const struct glance *glance) {
     return note;
 }
 
+/* Of the requests that users began while the fault lasted; "" if none of them failed. */
+static struct phrase failures_during(const struct run *run, const struct fault_occurrence *fault) {
+    const struct history *history = load_history(run->load);
+    const sim_time end = fault->end < run->ended ? fault->end : run->ended;
+    double all = 0, failed = 0;
+    for (uint32_t i = 0; i < history->count && history->operations[i].invoked < end; i++) {
+        const struct operation *it = &history->operations[i];
+        if (it->invoked >= fault->start && course_counts(run, it)) {
+            all++;
+            failed += it->outcome != OUTCOME_OK;
+        }
+    }
+    if (failed == 0) {
+        return phrase_of("%s", "");
+    }
+    return phrase_of("While %s, from %s to %s, %s requests fail.", fault_state_words(run, fault).text,
+                     phrase_clock(fault->start).text, phrase_clock(end).text,
+                     failed < all ? phrase_of("%s of the", phrase_share(failed / all).text).text : "all");
+}
+
+static struct phrase sentence_of_note(const struct run *run, const struct note *note, sim_time at) {
+    const struct phrase during = note->fault != NULL ? failures_during(run, note->fault) : phrase_of("%s", "");
+    if (during.text[0] != '\0') {
+        return during;
+    }
+    const bool has_comma = strncmp(note->words.text, "so ", 3) == 0 || strncmp(note->words.text, "because", 7) == 0 ||
+                           strncmp(note->words.text, "and ", 4) == 0;
+    const struct phrase start = note->is_momentary ? phrase_of("At %s, %s", phrase_clock(at).text, note->title.text)
+                                                   : phrase_capital(note->title.text, run->scenario);
+    return phrase_of("%s%s %s.", start.text, has_comma ? "," : "", note->words.text);
+}
+
 static struct phrase find_cause(const void *context, const struct run *run, struct interval period, bool needs_reason) {
     const struct readings *readings = context;
     const enum note_weight least = needs_reason ? NOTE_CAUSE : NOTE_PLACE;
@@ -224,11 +260,7 @@ static struct phrase find_cause(const void *context, const struct run *run, stru
         const struct note note = note_of(&glance);
         glance_free(&glance);
         if (note.system != UINT32_MAX && note.weight >= least) {
-            const bool has_comma = strncmp(note.words.text, "so ", 3) == 0 ||
-                                   strncmp(note.words.text, "because", 7) == 0 ||
-                                   strncmp(note.words.text, "and ", 4) == 0;
-            return phrase_of("%s%s %s.", phrase_capital(note.title.text, run->scenario).text, has_comma ? "," : "",
-                             note.words.text);
+            return sentence_of_note(run, &note, at);
         }
     }
     return phrase_of("%s", "");

@@ -20,11 +20,12 @@ struct search_order {
 };
 
 /* The highest load at which the goals are met with the scenario's seed (sim/study/capacity). If no goal is about a
- * metric, 99% of the requests must succeed. The text has the lowest load that was too high. */
+ * metric, 99% of the requests must succeed. The text has the lowest load that was too high. A run has
+ * 400,000 requests at most, and one without faults or phases is shortened if it needs over 50,000. */
 void search_limit(const struct search_order *order, struct json_writer *json);
 
-/* Faults that break a goal (sim/search/weak_spot). The text has the faults and the seed, and a longer duration if their
- * effects need it. */
+/* Faults that break a goal (sim/search/weak_spot). A design's usual goals count too (sim/scenario/edit/edit.h). The
+ * text has the faults and the seed, such a goal if it broke, and a longer duration if the effects need it. */
 void search_weak_spot(const struct search_order *order, struct json_writer *json);
 
 #endif

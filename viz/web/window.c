@@ -4,6 +4,7 @@
 
 #include "models/registry.h"
 #include "sim/base/memory.h"
+#include "sim/base/web/range.h"
 #include "sim/format/json.h"
 #include "viz/web/drawing.h"
 #include "viz/web/page.h"
@@ -79,6 +80,17 @@ struct scenario *window_read(const char *path, const char *text, char *sets, con
     return scenario;
 }
 
+/* The script calls it first, after another module has run out of memory for the same work. */
+PAGE_CALLS(widen_room) void widen_room(void) {
+    range_widen_room();
+}
+
+/* Inputs get an eighth of the room, and the state the rest. A fault that is added by hand may need some more. */
+static void narrow_room(struct world *world) {
+    const size_t state = world_state(world)->used / 7, inputs = world_inputs(world)->used;
+    range_narrow_room((state > inputs ? state : inputs) * 12);
+}
+
 enum opened { OPENED, OPENED_WITH_ERRORS, OPENED_AND_STOPPED };
 
 /* Runs a scenario. If it has errors, last_words returns them. */
@@ -88,7 +100,11 @@ PAGE_CALLS(open_scenario) enum opened open_scenario(const char *path, const char
         return OPENED_WITH_ERRORS;
     }
     window.loaded = loaded_run_load(scenario, &(struct run_options){.progress = on_progress}, &window.loading);
-    return window.loaded != NULL ? OPENED : OPENED_AND_STOPPED;
+    if (window.loaded == NULL) {
+        return OPENED_AND_STOPPED;
+    }
+    narrow_room(window.loaded->run->world);
+    return OPENED;
 }
 
 PAGE_CALLS(last_words) const char *last_words(void) {

@@ -3,7 +3,7 @@
  * draws the player on the page's canvas. The page never blocks, and it stops a run by terminating the worker.
  */
 import { Drawing, Ruler } from './drawing.js';
-import { wasi } from './files.js';
+import { Exit, wasi } from './files.js';
 import {
     clearTimeout, evaluate, onRejection, performance, postMessage, requestAnimationFrame, setTimeout, TextDecoder, TextEncoder, turn,
 } from './own.js';
@@ -12,6 +12,7 @@ import { needsWaiting, programs } from './programs.js';
 /** @typedef {{memory: WebAssembly.Memory} & Record<string, any>} Exports The functions that the C files here mark with PAGE_CALLS. */
 
 const FRAME_DRAWN = 1, FRAME_MORE = 2, FRAME_PLAYING = 4, FRAME_CLOSED = 8;
+const EXIT_TOO_LARGE = 4; /* the status of a run that does not fit into memory */
 const IDLE_MS = 100, PROGRESS_MS = 100, LONGEST_FRAME_S = 0.25, MOST_PRINTED = 20000;
 
 const encoder = new TextEncoder(), decoder = new TextDecoder();
@@ -97,7 +98,7 @@ function inTurn(work) {
         try {
             await work();
         } catch (error) {
-            postMessage({ failed: printed.trim() || String(error) });
+            postMessage({ failed: printed.trim() || String(error), isTooLarge: error instanceof Exit && error.status === EXIT_TOO_LARGE });
         }
         printed = '';
     });
@@ -161,6 +162,7 @@ const answers = {
         wasm = callable(instance.exports, needsWaiting(program));
         wasm._initialize();
     },
+    widen: () => call('widen_room'),
     call: async ({ name, values }) => words(await call(name, ...values)),
     async open({ path, text, sets, seed }) {
         const status = await call('open_scenario', path, text, sets, seed);

@@ -4,6 +4,7 @@
 #include "sim/base/web/range.h"
 
 #include "sim/base/range.h"
+#include "sim/base/room.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -21,6 +22,7 @@ static struct gap gaps[MOST_GAPS];
 static uint32_t gap_count;
 static size_t spare_at, spare_end, given; /* for sbrk, in pages: what is left of its last step, and all it gave */
 static uint32_t share = 128;           /* divisor for the sizes of ranges, so that several runs fit into a web page */
+static size_t wide_room;               /* for the state of a run; 0: the usual share */
 static uint8_t untouched[RANGE_PAGES]; /* one per page: 1 if it was never handed out, or was cleared since */
 
 const uint8_t *range_untouched(void) {
@@ -38,6 +40,29 @@ void range_expect_one_run(void) {
 
 size_t range_affordable(uint64_t bytes) {
     return (size_t)(bytes / share) & ~(size_t)(RANGE_PAGE - 1);
+}
+
+size_t room_for_state(void) {
+    const size_t usual = range_affordable(ROOM_FOR_STATE);
+    return wide_room > usual ? wide_room : usual;
+}
+
+void range_widen_room(void) {
+    const size_t for_scenarios = (size_t)384 << 20; /* a search holds several, which come out of the same gap */
+    for (size_t room = (size_t)2 << 30; room > room_for_state(); room /= 2) {
+        const size_t bytes = room + range_affordable(ROOM_FOR_RECORDS) + for_scenarios;
+        const size_t before = __builtin_wasm_memory_grow(0, bytes / WASM_PAGE);
+        if (before != SIZE_MAX) {
+            range_give_back((struct range){(uint8_t *)(before * WASM_PAGE), bytes, 0}, true);
+            wide_room = room;
+        }
+    }
+}
+
+void range_narrow_room(size_t bytes) {
+    if (bytes < wide_room) {
+        wide_room = (bytes + RANGE_PAGE - 1) & ~(size_t)(RANGE_PAGE - 1);
+    }
 }
 
 bool range_is_scarce(void) {

@@ -2,6 +2,7 @@
 #ifndef SIM_BASE_WEB_RANGE_H
 #define SIM_BASE_WEB_RANGE_H
 
+#include <stddef.h>
 #include <stdint.h>
 
 enum { RANGE_PAGES = 1 << 16 }; /* pages of 64 KiB that a module can have */
@@ -13,5 +14,11 @@ const uint8_t *range_untouched(void);
 /* Call it before anything is reserved. A web page holds several runs, but a command holds only one. That run can
  * therefore be larger. */
 void range_expect_one_run(void);
+
+/* Gives the state of a run up to 2 GiB, or as much of that as the device grants. Then only one run fits at a time. Call
+ * it before anything is reserved. */
+void range_widen_room(void);
+/* Takes that back as far as a state of this size allows, so that the run can be repeated beside the first one. */
+void range_narrow_room(size_t bytes);
 
 #endif

@@ -155,6 +155,107 @@ static void check_effects(const struct check *check, const struct check_question
     free(requests);
 }
 
+/* ---- Effects in both tables, or in neither ---- */
+
+enum presence { EFFECT_IS_ABSENT, EFFECT_IS_PRESENT, EFFECT_IS_UNKNOWN };
+
+static enum presence presence_of(const struct effects *effects, uint64_t id) {
+    const struct request_effects *found = effects_of(effects, id);
+    if (found == NULL || found->most < 1) {
+        return EFFECT_IS_ABSENT;
+    }
+    return found->least > 0 ? EFFECT_IS_PRESENT : EFFECT_IS_UNKNOWN;
+}
+
+/* The requests that have an effect in one table only. */
+struct halves {
+    uint64_t count, first;
+};
+
+struct pairing {
+    const struct effects *effects[2];
+    struct halves only_in[2];
+    uint64_t looked_at, open;
+};
+
+static void pair_request(struct pairing *pairing, uint64_t id) {
+    const enum presence one = presence_of(pairing->effects[0], id), other = presence_of(pairing->effects[1], id);
+    const bool is_pending =
+        effects_are_pending(pairing->effects[0], id) || effects_are_pending(pairing->effects[1], id);
+    if (is_pending || (one == EFFECT_IS_ABSENT && other == EFFECT_IS_ABSENT)) {
+        return;
+    }
+    pairing->looked_at++;
+    if (one == EFFECT_IS_UNKNOWN || other == EFFECT_IS_UNKNOWN) {
+        pairing->open++;
+    } else if (one != other) {
+        struct halves *halves = &pairing->only_in[one == EFFECT_IS_PRESENT ? 0 : 1];
+        if (halves->count++ == 0 || id < halves->first) {
+            halves->first = id;
+        }
+    }
+}
+
+/* The requests that begin at a handler from which both tables can be reached, each once. */
+static void pair_requests(const struct check_question *question, const uint32_t tables[2], struct pairing *pairing) {
+    const struct journal *journal = journal_of(question->cluster);
+    bool reaches[2][DESIGN_MOST_HANDLERS] = {{false}};
+    for (uint32_t side = 0; side < 2; side++) {
+        bool marked[DESIGN_MOST_TABLES] = {false};
+        marked[tables[side]] = true;
+        design_mark_sources(journal->design, reaches[side], marked, true);
+    }
+    struct sort_entry *ids = memory_new(2 * (size_t)journal->task_count, sizeof *ids);
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < journal->task_count; i++) {
+        const struct task_record *task = &journal->tasks[i];
+        const bool is_request = id_kind_of(task->id) == ID_REQUEST || id_kind_of(task->id) == ID_TICK;
+        if (is_request && task->is_judged && reaches[0][task->handler] && reaches[1][task->handler]) {
+            ids[count++] = (struct sort_entry){task->id, i};
+        }
+    }
+    sort_entries(ids, ids + count, count);
+    for (uint32_t i = 0; i < count; i++) {
+        if (i == 0 || ids[i].key != ids[i - 1].key) {
+            pair_request(pairing, ids[i].key);
+        }
+    }
+    free(ids);
+}
+
+/* The result counts the larger of the two groups. */
+static void check_both_or_neither(const struct check_question *question, struct check_result *result) {
+    const struct journal *journal = journal_of(question->cluster);
+    const uint32_t tables[] = {question->subject->table, question->subject->other_table};
+    struct pairing pairing = {
+        .effects = {measures_effects(question->measures, tables[0]), measures_effects(question->measures, tables[1])}};
+    pair_requests(question, tables, &pairing);
+    result->looked_at = pairing.looked_at;
+    const uint32_t side = pairing.only_in[1].count > pairing.only_in[0].count ? 1 : 0;
+    const struct halves halves = pairing.only_in[side];
+    if (halves.count > 0) {
+        char id[ID_WORDS_BYTES];
+        verdict_violate(result, VIOLATION_LOST, journal_now(journal));
+        result->count = halves.count;
+        name_request(result, halves.first);
+        verdict_add(result, "%" PRIu64 " of %" PRIu64 " requests %s an effect in %s, but none in %s; the first: %s, ",
+                    halves.count, result->looked_at, halves.count == 1 ? "has" : "have",
+                    journal->design->tables[tables[side]].name, journal->design->tables[tables[1 - side]].name,
+                    id_words(id, halves.first));
+        add_change(journal, effects_of(pairing.effects[side], halves.first)->changes[0], result);
+    }
+    if (pairing.only_in[1 - side].count > 0) {
+        verdict_add(result, "\n%" PRIu64 " had an effect only in %s", pairing.only_in[1 - side].count,
+                    journal->design->tables[tables[1 - side]].name);
+    }
+    leave_open(result, pairing.open, "request");
+}
+
+uint32_t designs_missing_table(const struct measures *measures, const struct check_subject *subject, uint64_t id) {
+    const bool has_first = presence_of(measures_effects(measures, subject->table), id) == EFFECT_IS_PRESENT;
+    return has_first ? subject->other_table : subject->table;
+}
+
 /* ---- Once per key ---- */
 
 /* Whether two requests have the same key. `entries` has room for twice their number. */
@@ -576,6 +677,8 @@ struct check_result designs_check(const struct check *check, const struct check_
         check_deadlocks(question, &result);
     } else if (check->about == CHECK_ABOUT_UPDATES) {
         check_updates(question, &result);
+    } else if (strcmp(check->name, "all-or-none") == 0) {
+        check_both_or_neither(question, &result);
     } else if (check->about == CHECK_ABOUT_TABLES) {
         check_tables(question, &result);
     } else {

@@ -404,7 +404,8 @@ static void report_detail(const char *detail, FILE *to) {
 
 static const char *counted_by(const struct run_check *check) {
     const struct check *row = check_find(check->name);
-    return check->about != NULL && row->about == CHECK_ABOUT_EFFECTS ? "requests" : row->counts;
+    const bool is_of_requests = row->about == CHECK_ABOUT_EFFECTS || strcmp(row->name, "all-or-none") == 0;
+    return check->about != NULL && is_of_requests ? "requests" : row->counts;
 }
 
 /* The line of its expectation says why a check had nothing to judge. A design's violation has a section of its own. */

@@ -18,13 +18,40 @@ static void add_whole(const struct scenario *scenario, struct text *out) {
     text_add(out, "{\"challenge\": %s,%s", scenario->challenge->text, strchr(scenario->resolved, '{') + 1);
 }
 
+/* What a browser lacks for this system; NULL: nothing. */
+static const char *missing_in_browser(const struct system_config *system) {
+    if (strcmp(system->model->name, "libraft") == 0) {
+        return "is the library libraft, which a page does not include";
+    }
+    for (const struct parameter *it = system->model->parameters; it != NULL && it->name != NULL; it++) {
+        if (strcmp(system->model->name, "program") == 0 && strcmp(it->name, "role") == 0) {
+            int32_t role;
+            memcpy(&role, (const char *)system->params + it->offset, sizeof role);
+            return strcmp(it->choices[role], "node") == 0 ? NULL : "is a real process, which a browser cannot start";
+        }
+    }
+    return NULL;
+}
+
+static bool runs_in_browser(const char *command, const struct scenario *scenario) {
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        const char *reason = missing_in_browser(&scenario->systems[i]);
+        if (reason != NULL) {
+            fprintf(stderr, "spacelike %s: %s: the system \"%s\" %s; \"spacelike view\" plays it in a window\n",
+                    command, scenario->path, scenario->systems[i].name, reason);
+            return false;
+        }
+    }
+    return true;
+}
+
 /* Adds the author's own text if it runs without other files; otherwise the resolved scenario. */
 static bool add_scenario(const char *command, const char *path, struct playable *playable) {
     const struct scenario_options reading = {.models = built_in_models()};
     struct scenario *scenario = single_read(path, &reading), *alone = NULL;
     struct text errors = {0};
     size_t length = 0;
-    char *text = scenario != NULL ? read_file(command, path, &length) : NULL;
+    char *text = scenario != NULL && runs_in_browser(command, scenario) ? read_file(command, path, &length) : NULL;
     if (text != NULL) {
         alone = scenario_parse(text, length, "/nowhere/page.json", &reading, &errors);
         struct text whole = {0};

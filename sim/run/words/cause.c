@@ -1,5 +1,6 @@
 #include "sim/run/words/cause.h"
 
+#include "sim/check/data/designs.h"
 #include "sim/measure/effects.h"
 #include "sim/run/words/fault_words.h"
 #include "sim/run/words/request_story.h"
@@ -180,6 +181,9 @@ static void tell(struct inquiry *it, const struct run_check *check, uint64_t id,
         if (!tell_crash(it, cause) && !tell_failure(it, cause)) {
             cause->words = phrase_of("A change reached one table, but was lost or overwritten in the other.");
         }
+    } else if (strcmp(check->name, "all-or-none") == 0) {
+        it->table = designs_missing_table(it->run->measures, check->about, id);
+        tell_loss(it, effects_of(measures_effects(it->run->measures, it->table), id), cause);
     } else if (it->table == DESIGN_NONE) {
         cause->words = phrase_of("A request got an older value than one that had been confirmed or seen before.");
     } else {

@@ -1,6 +1,7 @@
 #include "sim/run/words/check_words.h"
 
 #include "sim/check/checks.h"
+#include "sim/check/data/designs.h"
 #include "sim/design/design.h"
 
 #include <assert.h>
@@ -37,8 +38,10 @@ static struct phrase effect_words(const struct service_design *design, uint32_t 
             return phrase_of("counted%s in %s", how_often, it->name);
         }
     }
-    return phrase_of("%s to %s%s", it->kind == TABLE_PROVIDER || it->kind == TABLE_TOPIC ? "sent" : "written", it->name,
-                     how_often);
+    if (it->kind == TABLE_PROVIDER) { /* a repeat that it ignores was sent, but does not count */
+        return phrase_of("executed%s by %s", how_often, it->name);
+    }
+    return phrase_of("%s to %s%s", it->kind == TABLE_TOPIC ? "sent" : "written", it->name, how_often);
 }
 
 /* "orders", "notify requests"; "runs of tick" if a timer starts them. */
@@ -69,6 +72,10 @@ struct phrase check_met_words(const struct scenario *scenario, const char *name,
     if (about != NULL && strcmp(name, "tables-agree") == 0) {
         return phrase_of("%s agree", table_pair(scenario->design, about).text);
     }
+    if (about != NULL && strcmp(name, "all-or-none") == 0) {
+        return phrase_of("every request takes effect in both %s, or in neither",
+                         table_pair(scenario->design, about).text);
+    }
     return phrase_of("%s", row_of(name)->met);
 }
 
@@ -83,6 +90,10 @@ static struct phrase missed_words(const struct scenario *scenario, const char *n
     }
     if (about != NULL && strcmp(name, "tables-agree") == 0) {
         return phrase_fill("{} {key differs|keys differ} between {*}", number.text, count <= 1,
+                           table_pair(scenario->design, about).text);
+    }
+    if (about != NULL && strcmp(name, "all-or-none") == 0) {
+        return phrase_fill("{} {request takes|requests take} effect in only one of {*}", number.text, count <= 1,
                            table_pair(scenario->design, about).text);
     }
     return phrase_fill(row_of(name)->missed, number.text, count <= 1, "");
@@ -118,8 +129,21 @@ static struct phrase negate(const char *goal, uint64_t count, enum effect effect
                      is_twice ? " twice" : "");
 }
 
+/* "3 requests are executed by stripe, but not written to db.orders" */
+static struct phrase half_done_words(const struct run *run, const struct run_check *check) {
+    const struct service_design *design = run->scenario->design;
+    const uint32_t missing = designs_missing_table(run->measures, check->about, check->result.requests[0]);
+    const uint32_t reached = missing == check->about->table ? check->about->other_table : check->about->table;
+    return phrase_of("%s %s %s, but not %s", phrase_count((double)check->result.count).text,
+                     check->result.count == 1 ? "request is" : "requests are", effect_words(design, reached, "").text,
+                     effect_words(design, missing, "").text);
+}
+
 struct phrase check_missed_words(const struct run *run, const struct run_check *check, const char *goal) {
     const uint64_t count = check->result.count;
+    if (check->about != NULL && strcmp(check->name, "all-or-none") == 0) {
+        return half_done_words(run, check);
+    }
     enum effect effect = effect_of(check->name, check->about);
     if (effect == EFFECT_ONCE) {
         effect = check->result.kind == VIOLATION_LOST ? EFFECT_LOST : EFFECT_TWICE;

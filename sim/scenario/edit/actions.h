@@ -18,12 +18,15 @@ cJSON *box_add(struct sketch *sketch, enum role role, const char *name); /* `nam
 /* Adds a service that runs `steps` for each message or change of `source`. */
 cJSON *box_add_consumer(struct sketch *sketch, const char *name, const char *source, cJSON *steps);
 
-/* ---- connect.c ---- */
+/* ---- connect.c and question.c ---- */
 
 bool may_connect(struct sketch *sketch, const char *from, enum role role, cJSON *to); /* `to` NULL: a new box */
 bool has_messages_for(struct sketch *sketch, const struct parts *parts, cJSON *source, const cJSON *service);
 bool edit_connect(struct sketch *sketch, const cJSON *edit);
 bool edit_disconnect(struct sketch *sketch, const cJSON *edit);
+
+/* Sets the sketch's question, if there is more than one way to connect the two. Call it before the step is added. */
+void connect_ask(struct sketch *sketch, const cJSON *edit, const cJSON *service, cJSON *to);
 
 const char *topic_need_consumer(struct sketch *sketch, const char *topic); /* returns words for `said`, or "" */
 /* Gives a service that has got steps of another the settings of their calls. */
@@ -68,6 +71,8 @@ void steps_append(cJSON *list, cJSON *step); /* before a final "return" */
 /* Removes a step whose system is gone. What it would have done on a miss, or in its transaction, stays. */
 void step_forget(struct sketch *sketch, const struct step_part *step);
 
+/* ---- verbs.c ---- */
+
 struct names {
     const char **items;
     uint32_t count, capacity;
@@ -77,20 +82,77 @@ struct names {
 struct names tables_of(struct sketch *sketch, const struct parts *parts, cJSON *system, const char *kinds,
                        const char *fallback);
 const char *table_new_name(struct sketch *sketch, const struct parts *parts, cJSON *system, const char *wanted);
+bool table_is_new(struct sketch *sketch, const struct parts *parts, const cJSON *service, const char *name);
+
+struct verb {
+    const char *name, *kind, *label;
+    const char *preposition; /* between the label and a table; NULL: a new arrow does not offer it */
+    const char *more;        /* further keys of a new step, for tree_new */
+    enum operation_kind needs;
+    const char *shares, *table; /* it can use the tables that these steps use, and a new one with this name */
+    const char *keys;           /* that such a step may have, besides "key" and "on_error" */
+    const char *help;           /* may be NULL */
+};
+
+extern const struct verb verbs[]; /* the last has no name */
+
+const struct verb *verb_named(const char *name); /* NULL: none */
+/* What a service's step can name, in one system or in all. New tables come after the old ones of their system. */
+struct names verb_targets_in(struct sketch *sketch, const struct parts *parts, const cJSON *service,
+                             const struct verb *verb, cJSON *system);
+struct names verb_targets(struct sketch *sketch, const struct parts *parts, const cJSON *service,
+                          const struct verb *verb);
+const char *verb_target_label(struct outline *outline, const cJSON *service, const struct verb *verb, const char *name);
+
+void offer_verb_fields(struct outline *outline, const struct step_part *step);
+void offer_other_verbs(struct outline *outline, const struct arrow *arrow); /* if it stands for a single step */
+bool step_set_verb(struct sketch *sketch, const char *path, const char *name);
+
+/* ---- retries.c. A path is that of a workload, or of a member of a service's "uses". ---- */
+
+/* `to` is NULL, or the name that ends each label. */
+void offer_call_fields(struct outline *outline, const char *path, bool has_pool, const char *to, bool is_more);
+const char *call_words(struct sketch *sketch, const char *path); /* "3 attempts of 1 s" */
+int64_t call_attempts(struct sketch *sketch, const char *path);
+const char *call_path_of(struct sketch *sketch, const char *setting); /* NULL: it brings no other times along */
+void call_fit_times(struct sketch *sketch, const char *path, int64_t old_attempts);
+
+/* ---- traits.c ---- */
+
+const char *system_trait(const struct outline *outline, const cJSON *system); /* may be "" */
+bool provider_ignores_repeats(const struct outline *outline, const cJSON *system);
 
 /* ---- repairs.c ---- */
 
 void offer_repairs(struct outline *outline, const struct step_part *step);
+void offer_provider_repair(struct outline *outline, const cJSON *system);
 void offer_handler_repairs(struct outline *outline, const struct handler_part *handler);
 bool edit_only_once(struct sketch *sketch, const cJSON *edit);
 bool edit_rest_later(struct sketch *sketch, const cJSON *edit);
 bool edit_outbox(struct sketch *sketch, const cJSON *edit);
 
-/* ---- goals.c and faults.c ---- */
+/* ---- goals.c, goal_pairs.c and faults.c ---- */
 
 void offer_new_goals(struct outline *outline);
 void outline_goals(struct outline *outline);
 bool edit_add_goal(struct sketch *sketch, const cJSON *edit);
+
+struct handler;
+bool design_has_goal(const struct sketch *sketch, const cJSON *goal);
+bool handler_begins_requests(struct outline *outline, uint32_t handler); /* users call it, or a timer does */
+/* "get", or "api/get" if several services have it. */
+const char *endpoint_name(struct sketch *sketch, const struct service_design *design, const struct handler *handler);
+
+struct table_pairs {
+    const char *(*names)[2];
+    uint32_t count;
+};
+
+/* Tables of different systems that one request changes. The second is in a database. The first is a provider's, or else
+ * a topic or in a database too. */
+struct table_pairs table_pairs_of(struct outline *outline, bool has_provider);
+const char *pair_goal(struct sketch *sketch, const char *const names[2]); /* for tree_new */
+void add_usual_goals(struct outline *outline, cJSON *goals);              /* as in edit.h */
 
 void offer_new_faults(struct outline *outline, const cJSON *system);
 void outline_faults(struct outline *outline);

@@ -170,6 +170,7 @@ static bool may_put(struct sketch *sketch, const struct parts *parts, const stru
 void offer_arrow_actions(struct outline *outline, const struct arrow *arrow) {
     struct sketch *sketch = outline->sketch;
     const cJSON *from = system_named(sketch, arrow->from);
+    offer_other_verbs(outline, arrow);
     for (enum role role = BOX_SERVICE; role < BOX_OTHER; role++) {
         if (may_put(sketch, &outline->parts, arrow, role)) {
             offer(outline, sketch_format(sketch, "Put a %s here", roles[role].noun),

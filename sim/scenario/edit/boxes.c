@@ -57,6 +57,7 @@ void offer_box_actions(struct outline *outline, const char *id) {
     if (system_has_steps(system)) {
         offer_new_endpoints(outline, system);
     }
+    offer_provider_repair(outline, system);
     if (system != NULL && users_of(outline->sketch, system).workload == NULL) {
         offer(outline, "Remove", "{'do': 'remove-box', 'box': '%s'}", id);
     }

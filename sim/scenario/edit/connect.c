@@ -54,8 +54,13 @@ const char *topic_need_consumer(struct sketch *sketch, const char *topic) {
                          box_add_consumer(sketch, "worker", topic, NULL)->string);
 }
 
-/* The steps that get a new arrow's step. */
-static cJSON *main_steps(struct sketch *sketch, cJSON *service) {
+/* The steps that get a new arrow's step: those that the edit names, or else the first. `edit` may be NULL. */
+static cJSON *main_steps(struct sketch *sketch, cJSON *service, const cJSON *edit) {
+    const struct parts parts = parts_of(sketch);
+    const struct handler_part *chosen = handler_at(&parts, tree_text(edit, "in"));
+    if (chosen != NULL && chosen->service == service) {
+        return chosen->steps;
+    }
     return first_endpoint(service) == NULL && tree_first(service, "consumes") != NULL
                ? tree_first(service, "consumes")
                : service_need_endpoint(sketch, service);
@@ -68,17 +73,18 @@ static bool is_worker(struct sketch *sketch, const cJSON *service) {
 
 /* ---- From a service ---- */
 
-static void use_cache(struct sketch *sketch, cJSON *service, cJSON *cache) {
+static void use_cache(struct sketch *sketch, cJSON *service, cJSON *cache, const cJSON *edit) {
     struct parts parts = parts_of(sketch);
     EACH_SYSTEM(store, sketch) {
         if (system_role(store) == BOX_DATABASE && cache_reads(sketch, service, store, cache->string)) {
             sketch->said = sketch_format(sketch, "%s reads from %s, and from %s on a miss", service->string,
                                          cache->string, store->string);
+            sketch->question = NULL;
             return;
         }
     }
     const char *table = tables_of(sketch, &parts, cache, "read write", "items").items[0];
-    steps_append(main_steps(sketch, service),
+    steps_append(main_steps(sketch, service, edit),
                  tree_new("{'read': '%s', 'if_missing': [{'write': '%s', 'ttl': '1h'}]}", table, table));
     sketch->said = sketch_format(sketch, "%s reads %s, and writes it on a miss", service->string, table);
 }
@@ -96,7 +102,7 @@ static cJSON *find_empty_miss(const struct parts *parts, const cJSON *service) {
     return NULL;
 }
 
-static void use_store(struct sketch *sketch, cJSON *service, cJSON *store) {
+static void use_store(struct sketch *sketch, cJSON *service, cJSON *store, const cJSON *edit) {
     struct parts parts = parts_of(sketch);
     bool is_writer = is_worker(sketch, service), counts = is_writer && system_can(sketch, store, OP_INCREMENT);
     const char *kind = counts ? "increment" : is_writer ? "write" : "read";
@@ -106,34 +112,54 @@ static void use_store(struct sketch *sketch, cJSON *service, cJSON *store) {
     if (miss != NULL) {
         tree_insert(miss, miss->child, step);
     } else {
-        steps_append(main_steps(sketch, service), step);
+        steps_append(main_steps(sketch, service, edit), step);
     }
     sketch->said = sketch_format(sketch, "%s %ss %s%s", service->string, kind, table, miss != NULL ? " on a miss" : "");
 }
 
-static void publish(struct sketch *sketch, cJSON *service, const char *topic) {
-    steps_append(main_steps(sketch, service), tree_new("{'publish': '%s'}", topic));
+static void publish(struct sketch *sketch, cJSON *service, const char *topic, const cJSON *edit) {
+    steps_append(main_steps(sketch, service, edit), tree_new("{'publish': '%s'}", topic));
     sketch->said =
         sketch_format(sketch, "%s publishes to %s%s", service->string, topic, topic_need_consumer(sketch, topic));
 }
 
-static void connect_service(struct sketch *sketch, cJSON *service, cJSON *to) {
+/* The edit answers the arrow's question (question.c). */
+static void use_as_told(struct sketch *sketch, cJSON *service, const cJSON *to, const cJSON *edit) {
+    const struct parts parts = parts_of(sketch);
+    const struct verb *verb = verb_named(tree_text(edit, "verb"));
+    const char *name = sketch_format(sketch, "%s.%s", to->string, tree_text(edit, "part"));
+    cJSON *step = tree_new("{'%s': '%s'%s}", verb->kind, name, verb->more);
+    cJSON *miss = verb->needs == OP_READ ? find_empty_miss(&parts, service) : NULL;
+    if (miss != NULL) {
+        tree_insert(miss, miss->child, step);
+    } else {
+        steps_append(main_steps(sketch, service, edit), step);
+    }
+    sketch->said = sketch_format(sketch, "Added the step %s %s to %s", verb->kind, name, service->string);
+}
+
+static void connect_service(struct sketch *sketch, cJSON *service, cJSON *to, const cJSON *edit) {
     struct parts parts = parts_of(sketch);
     cJSON *end = system_end(sketch, to);
-    if (system_has_topics(to)) {
+    if (tree_member(edit, "in") == NULL) {
+        connect_ask(sketch, edit, service, to);
+    }
+    if (verb_named(tree_text(edit, "verb")) != NULL && is_plain_name(tree_text(edit, "part"))) {
+        use_as_told(sketch, service, to, edit);
+    } else if (system_has_topics(to)) {
         struct names topics = tables_of(sketch, &parts, to, "publish", "events");
         const struct handler_part *consumer = table_consumer(&parts, topics.items[0]);
         bool is_own = consumer != NULL && consumer->service == service; /* its messages would go round forever */
-        publish(sketch, service, is_own ? table_new_name(sketch, &parts, to, "results") : topics.items[0]);
+        publish(sketch, service, is_own ? table_new_name(sketch, &parts, to, "results") : topics.items[0], edit);
     } else if (system_role(end) == BOX_CACHE) {
-        use_cache(sketch, service, to);
+        use_cache(sketch, service, to, edit);
     } else if (system_has_tables(sketch, to)) {
-        use_store(sketch, service, to);
+        use_store(sketch, service, to, edit);
     } else {
         const char *name = system_has_steps(end)
                                ? sketch_format(sketch, "%s.%s", to->string, service_need_endpoint(sketch, end)->string)
                                : to->string;
-        steps_append(main_steps(sketch, service), tree_new("{'call': '%s'}", name));
+        steps_append(main_steps(sketch, service, edit), tree_new("{'call': '%s'}", name));
         sketch->said = sketch_format(sketch, "%s calls %s", service->string, name);
     }
 }
@@ -162,7 +188,7 @@ static bool connect_consumer(struct sketch *sketch, cJSON *source, cJSON *servic
     service_consume(sketch, service, names.items[0], NULL);
     sketch->said = sketch_format(sketch, "%s consumes %s", service->string, names.items[0]);
     if (!is_fed) {
-        steps_append(main_steps(sketch, publisher), tree_new("{'publish': '%s'}", names.items[0]));
+        steps_append(main_steps(sketch, publisher, NULL), tree_new("{'publish': '%s'}", names.items[0]));
         sketch->said = sketch_format(sketch, "%s, to which %s publishes", sketch->said, publisher->string);
     }
     return true;
@@ -246,14 +272,16 @@ bool edit_connect(struct sketch *sketch, const cJSON *edit) {
                                  : "Services use stores and queues, and consume their messages.");
     }
     if (to == NULL) {
-        bool counts = role == BOX_DATABASE && is_worker(sketch, system);
+        const char *verb = tree_text(edit, "verb");
+        bool counts =
+            role == BOX_DATABASE && is_worker(sketch, system) && (*verb == '\0' || text_is(verb, "increment"));
         to = box_add(sketch, role,
                      counts                                             ? "stats"
                      : role == BOX_SERVICE && system_has_topics(system) ? "worker"
                                                                         : NULL);
     }
     if (system_has_steps(system)) {
-        connect_service(sketch, system, to);
+        connect_service(sketch, system, to, edit);
     } else if (system == NULL || system_behind(sketch, system) != NULL) {
         redirect(sketch, from, to);
     } else {

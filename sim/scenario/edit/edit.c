@@ -104,8 +104,9 @@ static const char *make(struct sketch *sketch, const struct edit_kind *kind, con
     struct scenario *scenario = sketch_check(sketch, sketch->text, &old);
     const char *setting = tree_text(edit, "setting");
     bool is_valid = scenario != NULL, sets = kind->make == edit_set || kind->make == edit_bake;
+    bool is_whole_part = text_after(setting, NAME_SETTING) != NULL || text_after(setting, VERB_SETTING) != NULL;
     scenario_free(scenario);
-    if (!is_valid && (!sets || sketch->tree == NULL || text_after(setting, NAME_SETTING) != NULL)) {
+    if (!is_valid && (!sets || sketch->tree == NULL || is_whole_part)) {
         sketch->setting = old.items[0].setting;
         sketch_refuse(sketch, "First mend the text, in line %u: %s", old.items[0].line, old.items[0].words);
         return NULL;
@@ -139,6 +140,25 @@ static const char *make(struct sketch *sketch, const struct edit_kind *kind, con
     return text;
 }
 
+/* NULL: there is none, or it is gone. */
+static const char *path_of_step(struct sketch *sketch) {
+    const struct parts parts = parts_of(sketch);
+    for (uint32_t i = 0; i < parts.step_count; i++) {
+        if (parts.steps[i]->item == sketch->step) {
+            return parts.steps[i]->path;
+        }
+    }
+    return NULL;
+}
+
+static void put_question(const struct sketch *sketch, struct json_writer *json) {
+    struct text answers = {0};
+    json_print(sketch->answers, &answers);
+    json_put_string(json, "question", sketch->question);
+    json_put_raw(json, "answers", answers.bytes);
+    text_free(&answers);
+}
+
 void edit_apply(const char *path, const char *text, const char *edit, const struct model_list *models,
                 struct json_writer *json) {
     struct sketch sketch;
@@ -153,6 +173,10 @@ void edit_apply(const char *path, const char *text, const char *edit, const stru
         json_put_format(json, "said", "%s%s%s", sketch.said != NULL ? sketch.said : "Nothing changed",
                         *sketch.also != '\0' ? ". Also removed what depended on it: " : "", sketch.also);
         json_put_string(json, "select", sketch.select);
+        json_put_string(json, "step", path_of_step(&sketch));
+        if (sketch.question != NULL) {
+            put_question(&sketch, json);
+        }
     } else {
         json_put_string(json, "error", kind != NULL ? sketch.error : "There is no such edit.");
         json_put_string(json, "setting", sketch.setting);

@@ -125,10 +125,13 @@ static void offer_crash(struct outline *outline, const char *label, const cJSON 
 
 void offer_new_faults(struct outline *outline, const cJSON *system) {
     const char *offered = "";
+    outline->help = "It loses its memory, and comes back later";
     offer_crash(outline, "Crash one", system, worst_moment(outline, system));
     offer(outline, "Slow down", "{'do': 'add-fault', 'kind': 'slow', 'box': '%s'}", system->string);
+    outline->help = "It keeps running, but no message gets in or out";
     offer(outline, "Cut off", "{'do': 'add-fault', 'kind': 'cut', 'box': '%s'}", system->string);
-    offer_menu(outline, "Crash after");
+    outline->help = "A server crashes just when it has done this, before it can go on or answer";
+    offer_menu(outline, "Crash after a step");
     for (uint32_t i = 0; i < outline->parts.step_count && first_endpoint(system) != NULL; i++) {
         const struct step_part *step = outline->parts.steps[i];
         const char *words = step_words(outline->sketch, step), *listed = sketch_format(outline->sketch, "<%s>", words);

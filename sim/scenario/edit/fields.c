@@ -8,6 +8,8 @@
 
 enum { FIRST_PARAMETERS = 3 }; /* that a box shows without being asked */
 
+#define REPEATS_LABEL "Ignores a repeat within"
+
 /* Settings whose keys say too little. `first`: the models whose box always shows it. */
 static const struct {
     const char *key, *label, *models, *first; /* `models` NULL: all */
@@ -42,7 +44,7 @@ static const struct {
     {"time", "Time to answer", "provider", "provider"},
     {"loses", "Lost replies", "provider", ""},
     {"refuses", "Refused requests", "provider", ""},
-    {"keys", "Remembers a request for", "provider", ""},
+    {"keys", REPEATS_LABEL, "provider", "provider"},
     {"vnodes", "Virtual nodes", NULL, ""},
     {"election timeout", "Election timeout", NULL, "raft libraft"},
 };
@@ -74,6 +76,9 @@ static void offer_control(struct outline *outline, const cJSON *control, const c
     json_print(tree_member(control, "value"), &value);
     field.preset = value.bytes;
     field.help = cJSON_GetStringValue(tree_member(control, "meaning"));
+    if (text_is(label, REPEATS_LABEL)) {
+        field.note = "It knows a retry by its idempotency key. With 0s, it executes every one.";
+    }
     if (text_has_word("count number", field.type)) {
         field.least = number_at(control, "low");
         field.most = number_at(control, "high");
@@ -109,38 +114,6 @@ static const cJSON *find_control(const struct outline *outline, const char *path
 }
 
 /* ---- Calls ---- */
-
-static void offer_call_fields(struct outline *outline, const char *path, bool has_pool, const char *to, bool is_more) {
-    static const struct offered_field fields[] = {
-        {.key = "pool",
-         .label = "Connections",
-         .type = "count",
-         .preset = "0",
-         .most = 1e6,
-         .help = "Of each server; 0: no limit"},
-        {.key = "deadline", .label = "Timeout", .type = "duration", .help = "For all attempts together"},
-        {.key = "retries.attempts",
-         .label = "Attempts",
-         .type = "count",
-         .preset = "1",
-         .least = 1,
-         .most = 1e6,
-         .help = "1: no retries"},
-        {.key = "retries.timeout", .label = "Timeout of an attempt", .type = "duration", .is_more = true},
-        {.key = "retries.backoff",
-         .label = "Pause before a retry",
-         .type = "duration",
-         .preset = "\"100ms\"",
-         .is_more = true},
-    };
-    for (size_t i = has_pool ? 0 : 1; i < sizeof fields / sizeof fields[0]; i++) {
-        struct offered_field field = fields[i];
-        field.path = path;
-        field.label = to != NULL ? sketch_format(outline->sketch, "%s (%s)", field.label, to) : field.label;
-        field.is_more = field.is_more || is_more;
-        offer_field(outline, field);
-    }
-}
 
 static const char *use_path(struct sketch *sketch, const struct arrow *arrow) {
     bool is_set_here = arrow->use != NULL && system_role(system_named(sketch, arrow->from)) == BOX_SERVICE;
@@ -224,7 +197,7 @@ static void offer_table_names(struct outline *outline, cJSON *system) {
     for (uint32_t i = 0; i < tables.count && system_behind(sketch, system) == NULL; i++) {
         offer_name(outline, system_has_topics(system) ? "Topic" : "Table",
                    sketch_format(sketch, "tables.%s", tables.items[i]), tables.items[i] + strlen(system->string) + 1,
-                   true);
+                   false);
     }
 }
 

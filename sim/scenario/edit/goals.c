@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-static bool has_goal(const struct sketch *sketch, const cJSON *goal) {
+bool design_has_goal(const struct sketch *sketch, const cJSON *goal) {
     static const char *const keys[] = {"check", "metric", "of", "in", "window"};
     for (const cJSON *old = tree_element(sketch->tree, "expect"); old != NULL; old = old->next) {
         bool is_same = true;
@@ -23,9 +23,10 @@ static bool has_goal(const struct sketch *sketch, const cJSON *goal) {
 
 static void offer_goal(struct outline *outline, const char *label, const char *goal) {
     cJSON *item = tree_new("%s", goal);
-    if (!has_goal(outline->sketch, item)) {
+    if (!design_has_goal(outline->sketch, item)) {
         offer(outline, label, "{'do': 'add-goal', 'goal': %s}", goal);
     }
+    outline->help = NULL;
     cJSON_Delete(item);
 }
 
@@ -39,9 +40,7 @@ static void offer_measures(struct outline *outline, const char *operation) {
 
 /* ---- Designs ---- */
 
-/* "get", or "api/get" if several services have it. */
-static const char *endpoint_name(struct sketch *sketch, const struct service_design *design,
-                                 const struct handler *handler) {
+const char *endpoint_name(struct sketch *sketch, const struct service_design *design, const struct handler *handler) {
     for (const struct handler *other = design->handlers; other < design->handlers + design->handler_count; other++) {
         if (other != handler && other->endpoint == handler->endpoint) {
             return sketch_format(sketch, "%s/%s", design->systems[handler->system].name, handler->name);
@@ -69,6 +68,12 @@ static bool is_ticked(const struct service_design *design, uint32_t handler) {
     return false;
 }
 
+bool handler_begins_requests(struct outline *outline, uint32_t handler) {
+    const struct service_design *design = outline->scenario->design;
+    return design->handlers[handler].endpoint != 0 &&
+           (is_ticked(design, handler) || is_called_by_users(outline, &design->handlers[handler]));
+}
+
 /* Offers a check for each request and each table that its work reaches. */
 static void offer_effects(struct outline *outline, const char *check, const char *verb) {
     struct sketch *sketch = outline->sketch;
@@ -83,10 +88,12 @@ static void offer_effects(struct outline *outline, const char *check, const char
         design_mark_sources(design, handlers, tables, true);
         for (uint32_t h = 0; h < design->handler_count; h++) {
             const struct handler *handler = &design->handlers[h];
-            if (handlers[h] && handler->endpoint != 0 &&
-                (is_ticked(design, h) || is_called_by_users(outline, handler))) {
+            if (handlers[h] && handler_begins_requests(outline, h)) {
                 const char *name = endpoint_name(sketch, design, handler);
-                offer_goal(outline, sketch_format(sketch, "Each %s counts %s in %s", name, verb, table->name),
+                offer_goal(outline,
+                           table->kind == TABLE_PROVIDER
+                               ? sketch_format(sketch, "Each %s is executed %s by %s", name, verb, table->name)
+                               : sketch_format(sketch, "Each %s counts %s in %s", name, verb, table->name),
                            sketch_format(sketch, "{'check': '%s', 'of': '%s', 'in': '%s'}", check, name, table->name));
             }
         }
@@ -173,6 +180,42 @@ static void offer_rows(struct outline *outline) {
     }
 }
 
+static void offer_pairs(struct outline *outline, bool has_provider) {
+    const struct table_pairs pairs = table_pairs_of(outline, has_provider);
+    for (uint32_t i = 0; i < pairs.count; i++) {
+        const char *const *names = pairs.names[i];
+        outline->help = has_provider ? "For example, nobody is charged without an order" : NULL;
+        offer_goal(outline, sketch_format(outline->sketch, "Both %s and %s, or neither", names[0], names[1]),
+                   pair_goal(outline->sketch, names));
+    }
+}
+
+/* The work for a message ends where a consumer changes something. */
+static void offer_messages(struct outline *outline) {
+    struct sketch *sketch = outline->sketch;
+    const struct service_design *design = outline->scenario->design;
+    bool has_topic = false;
+    for (uint32_t t = 0; t < design->table_count; t++) {
+        const struct design_table *table = &design->tables[t];
+        bool is_later = false;
+        for (const struct design_step *step = design->steps; step < design->steps + design->step_count; step++) {
+            is_later = is_later ||
+                       (step->table == t && step_has_effect(step) && design->handlers[step->handler].endpoint == 0);
+        }
+        if (is_later && table->kind != TABLE_TOPIC) {
+            offer_goal(outline, sketch_format(sketch, "99%% reach %s within 1 s", table->name),
+                       sketch_format(sketch, "{'metric': '%s/effect.delay.p99', 'at_most': '1s'}", table->name));
+        }
+        has_topic = has_topic || (table->kind == TABLE_TOPIC && table->consumer_count > 0);
+    }
+    if (has_topic) {
+        offer_goal(outline, "99% of the messages are handled within 1 s",
+                   "{'metric': 'messages.delivery.p99', 'at_most': '1s'}");
+        outline->help = "Those that one server sends for one key";
+        offer_goal(outline, "Messages are handled in order", "{'metric': 'messages.reordered', 'at_most': 0}");
+    }
+}
+
 static void offer_design_goals(struct outline *outline) {
     const struct service_design *design = outline->scenario->design;
     const struct handler *end = design->handlers + design->handler_count;
@@ -182,6 +225,8 @@ static void offer_design_goals(struct outline *outline) {
         }
     }
     offer_effects(outline, "exactly-once", "once");
+    offer_pairs(outline, true);
+    offer_messages(outline);
     offer_menu(outline, "More");
     offer_effects(outline, "at-least-once", "at least once");
     offer_effects(outline, "at-most-once", "at most once");
@@ -190,6 +235,7 @@ static void offer_design_goals(struct outline *outline) {
             offer_keys(outline, handler);
         }
     }
+    offer_pairs(outline, false);
     offer_agreements(outline);
     offer_rows(outline);
     offer_menu_end(outline);
@@ -251,7 +297,7 @@ void outline_goals(struct outline *outline) {
 
 bool edit_add_goal(struct sketch *sketch, const cJSON *edit) {
     const cJSON *goal = tree_member(edit, "goal");
-    if (!cJSON_IsObject(goal) || has_goal(sketch, goal)) {
+    if (!cJSON_IsObject(goal) || design_has_goal(sketch, goal)) {
         return sketch_refuse(sketch, goal != NULL ? "The design has that goal already." : "The goal is missing.");
     }
     tree_insert(tree_need(sketch, sketch->tree, "expect", "[]"), NULL, tree_copy(goal));

@@ -73,27 +73,53 @@ cJSON *service_need_endpoint(struct sketch *sketch, cJSON *service) {
     return first_endpoint(service) != NULL ? first_endpoint(service) : add_endpoint(sketch, service, "work");
 }
 
-void offer_new_endpoints(struct outline *outline, const cJSON *service) {
-    static const char *const kinds[][3] = {
-        {"create", "adds a row to", "insert"}, {"update", "changes a row of", "write"}, {"get", "reads", "read"}};
+static void offer_endpoints_on(struct outline *outline, const cJSON *service, cJSON *store) {
+    static const char *const kinds[][3] = {{"add", "create", "adds a row to"},
+                                           {"write", "update", "changes a row of"},
+                                           {"read", "get", "reads"},
+                                           {"increment", "count", "counts in"},
+                                           {"append", "send", "adds to a list in"}};
     struct sketch *sketch = outline->sketch;
-    offer_menu(outline, "+ Endpoint");
-    EACH_SYSTEM(store, sketch) {
-        if (arrow_between(&outline->arrows, service->string, store->string) == NULL ||
-            system_role(system_end(sketch, store)) != BOX_DATABASE) {
-            continue;
-        }
-        struct names tables = tables_of(sketch, &outline->parts, store, "read write insert", NULL);
-        for (uint32_t i = 0; i < tables.count; i++) {
-            for (size_t k = system_can(sketch, store, OP_CAS) ? 0 : 1; k < sizeof kinds / sizeof kinds[0]; k++) {
-                offer(outline, sketch_format(sketch, "that %s %s", kinds[k][1], tables.items[i]),
+    for (size_t k = 0; k < sizeof kinds / sizeof kinds[0]; k++) {
+        const struct verb *verb = verb_named(kinds[k][0]);
+        const struct names names = verb_targets_in(sketch, &outline->parts, service, verb, store);
+        for (uint32_t i = 0; i < names.count; i++) {
+            if (i == 0 || !table_is_new(sketch, &outline->parts, service, names.items[i])) {
+                offer(outline,
+                      sketch_format(sketch, "that %s %s", kinds[k][2],
+                                    verb_target_label(outline, service, verb, names.items[i])),
                       "{'do': 'add-endpoint', 'box': '%s', 'name': '%s', 'step': {'%s': '%s'%s}}", service->string,
-                      kinds[k][0], kinds[k][2], tables.items[i], k == 0 ? ", 'key': 'id'" : "");
+                      kinds[k][1], verb->kind, names.items[i], verb->more);
             }
         }
     }
-    offer(outline, "that only computes", "{'do': 'add-endpoint', 'box': '%s', 'name': 'work'}", service->string);
-    offer_menu_end(outline);
+}
+
+static bool is_its_database(const struct outline *outline, const cJSON *service, cJSON *store) {
+    return arrow_between(&outline->arrows, service->string, store->string) != NULL &&
+           system_role(system_end(outline->sketch, store)) == BOX_DATABASE;
+}
+
+void offer_new_endpoints(struct outline *outline, const cJSON *service) {
+    static const char help[] = "Another kind of request, with steps of its own";
+    bool has_database = false;
+    EACH_SYSTEM(store, outline->sketch) {
+        has_database = has_database || is_its_database(outline, service, store);
+    }
+    outline->help = help;
+    if (has_database) {
+        offer_menu(outline, "+ Endpoint");
+    }
+    EACH_SYSTEM(store, outline->sketch) {
+        if (is_its_database(outline, service, store)) {
+            offer_endpoints_on(outline, service, store);
+        }
+    }
+    offer(outline, has_database ? "that only computes" : "+ Endpoint",
+          "{'do': 'add-endpoint', 'box': '%s', 'name': 'work'}", service->string);
+    if (has_database) {
+        offer_menu_end(outline);
+    }
 }
 
 /* A new write empties the caches in which the service keeps that table. */

@@ -38,6 +38,22 @@ static bool has_nothing_to_read(const struct sketch *sketch, const struct parts 
            !is_filled(sketch, step->target.table);
 }
 
+/* Rows that are added under the ids of requests are never the ones that users ask for. */
+static bool reads_other_rows(const struct parts *parts, const struct step_part *read) {
+    bool is_so =
+        step_is(read, "read") && !read->handler->is_consumer && system_role(read->target.system) == BOX_DATABASE;
+    for (const struct step_part *around = read; around != NULL; around = around->parent) {
+        is_so = is_so && tree_member(around->item, "key") == NULL && !step_is(around, "take");
+    }
+    for (uint32_t i = 0; i < parts->step_count && is_so; i++) {
+        const struct step_part *step = parts->steps[i];
+        if (text_is(step->target.table, read->target.table) && step_is(step, STEPS_THAT_WRITE)) {
+            is_so = step_is(step, "insert") && text_is(tree_text(step->item, "key"), "id");
+        }
+    }
+    return is_so;
+}
+
 static bool is_loose(struct sketch *sketch, const struct parts *parts, const struct step_part *step) {
     const struct target *target = &step->target;
     const cJSON *end = system_end(sketch, target->system);
@@ -104,7 +120,9 @@ void mend_design(struct sketch *sketch) {
         }
     }
     for (uint32_t i = 0; i < parts.step_count; i++) {
-        if (has_nothing_to_read(sketch, &parts, parts.steps[i])) {
+        if (has_nothing_to_read(sketch, &parts, parts.steps[i]) ||
+            (reads_other_rows(&parts, parts.steps[i]) &&
+             tree_member(tree_member(sketch->tree, "tables"), parts.steps[i]->target.table) == NULL)) {
             cJSON *tables = tree_need(sketch, sketch->tree, "tables", "{}");
             tree_put(sketch, tree_need(sketch, tables, parts.steps[i]->target.table, "{}"), "filled", tree_new("true"));
         }

@@ -8,6 +8,8 @@
 
 void offer_menu(struct outline *outline, const char *label) {
     assert(outline->menu_count < OFFER_MOST_MENUS);
+    outline->menu_helps[outline->menu_count] = outline->help;
+    outline->help = NULL;
     outline->menus[outline->menu_count++] = label;
 }
 
@@ -19,6 +21,14 @@ void offer_menu_end(struct outline *outline) {
     }
 }
 
+static void begin_action(struct json_writer *json, const char *label, const char *help) {
+    json_begin_object(json, NULL);
+    json_put_string(json, "label", label);
+    if (help != NULL) {
+        json_put_string(json, "help", help);
+    }
+}
+
 void offer(struct outline *outline, const char *label, const char *edit, ...) {
     struct json_writer *json = outline->json;
     char text[TREE_TEXT_BYTES];
@@ -26,16 +36,16 @@ void offer(struct outline *outline, const char *label, const char *edit, ...) {
     va_start(arguments, edit);
     vsnprintf(text, sizeof text, edit, arguments);
     va_end(arguments);
+    const char *help = outline->help;
+    outline->help = NULL;
     if (outline->scenario == NULL) {
         return;
     }
-    while (outline->written_count < outline->menu_count) {
-        json_begin_object(json, NULL);
-        json_put_string(json, "label", outline->menus[outline->written_count++]);
+    for (; outline->written_count < outline->menu_count; outline->written_count++) {
+        begin_action(json, outline->menus[outline->written_count], outline->menu_helps[outline->written_count]);
         json_begin_array(json, "menu");
     }
-    json_begin_object(json, NULL);
-    json_put_string(json, "label", label);
+    begin_action(json, label, help);
     json_put_raw(json, "edit", text_with_double_quotes(text));
     json_end(json);
 }
@@ -101,6 +111,12 @@ void offer_field_begin(struct outline *outline, struct offered_field field) {
     }
     if (field.help != NULL) {
         json_put_string(json, "help", field.help);
+    }
+    if (field.empty != NULL) {
+        json_put_string(json, "empty", field.empty);
+    }
+    if (field.note != NULL) {
+        json_put_string(json, "note", field.note);
     }
     cJSON_Delete(preset);
 }

@@ -15,9 +15,11 @@ struct outline {
     struct arrows arrows;
     const cJSON *controls; /* as in controls.h */
 
-    const char *key; /* of the next field, if that is a member of an object */
+    const char *key;  /* of the next field, if that is a member of an object */
+    const char *help; /* for the next action or menu; NULL: its label says enough */
 
     const char *menus[OFFER_MOST_MENUS]; /* labels of the open menus */
+    const char *menu_helps[OFFER_MOST_MENUS];
     uint32_t menu_count, written_count;
 };
 
@@ -32,6 +34,8 @@ struct offered_field {
     const char *label, *type, *help;
     const char *preset; /* JSON of the value if the scenario has none; NULL: "" */
     const char *shown;  /* text in place of the value; may be NULL */
+    const char *empty;  /* what it means if there is no value; may be NULL */
+    const char *note;   /* words that are always shown below it; may be NULL */
     double least, most; /* `most` 0: no limits */
     bool is_more;
 };
@@ -44,5 +48,6 @@ void offer_choice(struct outline *outline, const char *value, const char *label)
 void offer_name(struct outline *outline, const char *label, const char *path, const char *name, bool is_more);
 
 #define NAME_SETTING "name:" /* begins the setting of such a field */
+#define VERB_SETTING "verb:" /* the same for the field that says what a step does */
 
 #endif

@@ -186,12 +186,13 @@ static void put_handler(struct outline *outline, const struct handler_part *hand
 
 /* ---- Boxes and arrows ---- */
 
-static void begin_box(struct json_writer *json, const char *id, const char *name, const char *kind, const char *role,
-                      double nodes) {
+static void begin_box(struct json_writer *json, const char *id, const char *name, const char *kind, const char *trait,
+                      const char *role, double nodes) {
     json_begin_object(json, NULL);
     json_put_string(json, "id", id);
     json_put_string(json, "name", name);
     json_put_string(json, "kind", kind);
+    json_put_string(json, "trait", trait);
     json_put_string(json, "role", role);
     json_put_number(json, "nodes", nodes);
     json_begin_array(json, "fields");
@@ -199,8 +200,8 @@ static void begin_box(struct json_writer *json, const char *id, const char *name
 
 static void put_users(struct outline *outline, const struct users *users) {
     bool is_named = !text_is(users->path, "workload");
-    begin_box(outline->json, users->id, is_named ? users->workload->string : "Users", is_named ? "users" : "", "users",
-              0);
+    begin_box(outline->json, users->id, is_named ? users->workload->string : "Users", is_named ? "users" : "",
+              call_words(outline->sketch, users->path), "users", 0);
     offer_users_fields(outline, users);
     next_array(outline->json, "handlers");
     next_array(outline->json, "faults");
@@ -211,7 +212,7 @@ static void put_users(struct outline *outline, const struct users *users) {
 
 static void put_system(struct outline *outline, cJSON *system) {
     begin_box(outline->json, system->string, system->string, system_kind(outline->sketch, system),
-              roles[system_role(system)].name, system_nodes(system));
+              system_trait(outline, system), roles[system_role(system)].name, system_nodes(system));
     offer_system_fields(outline, system);
     next_array(outline->json, "handlers");
     for (uint32_t i = 0; i < outline->parts.handler_count; i++) {
@@ -324,4 +325,19 @@ void edit_outline(const char *path, const char *text, const struct model_list *m
     json_end(json);
     scenario_free(scenario);
     sketch_close(&sketch);
+}
+
+cJSON *edit_usual_goals(const char *path, const char *text, const struct model_list *models) {
+    struct sketch sketch;
+    struct sketch_problems problems;
+    cJSON *goals = cJSON_CreateArray();
+    bool is_open = sketch_open(&sketch, path, text, models);
+    struct scenario *scenario = sketch_check(&sketch, text, &problems);
+    if (is_open && scenario != NULL && scenario->design != NULL && find_odd_use(&sketch) == NULL) {
+        source_apply_let(&sketch.source);
+        add_usual_goals(&(struct outline){.sketch = &sketch, .scenario = scenario, .parts = parts_of(&sketch)}, goals);
+    }
+    scenario_free(scenario);
+    sketch_close(&sketch);
+    return goals;
 }

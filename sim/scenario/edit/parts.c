@@ -24,7 +24,7 @@ const struct role_facts roles[BOX_OTHER + 1] = {
     [BOX_LIMITER] = {"limiter", "Rate limiter", "rate limiter", "ratelimit", "limiter",
                      "{'model': 'ratelimit', 'params': {'most': 100, 'per': '1s'}}", "service"},
     [BOX_OUTSIDE] = {"outside", "Outside service", "outside service", "provider", "outside",
-                     "{'model': 'provider', 'params': {'time': ['50ms', '150ms']}}", NULL},
+                     "{'model': 'provider', 'params': {'time': ['50ms', '150ms'], 'keys': '0s'}}", NULL},
     [BOX_OTHER] = {"other", "System", "system", "", NULL, NULL, NULL},
 };
 

@@ -110,7 +110,15 @@ bool edit_rest_later(struct sketch *sketch, const cJSON *edit) {
 
 /* ---- Offers ---- */
 
+void offer_provider_repair(struct outline *outline, const cJSON *system) {
+    if (system_role(system) == BOX_OUTSIDE && !provider_ignores_repeats(outline, system)) {
+        offer(outline, sketch_format(outline->sketch, "Let %s ignore repeats (an idempotency key)", system->string),
+              "{'do': 'set', 'setting': 'systems.%s.params.keys', 'value': '24h'}", system->string);
+    }
+}
+
 void offer_repairs(struct outline *outline, const struct step_part *step) {
+    offer_provider_repair(outline, step->target.system);
     if (may_repeat(outline->sketch, step)) {
         offer(outline, ONLY_ONCE, "{'do': 'only-once', 'step': '%s'}", step->path);
     }

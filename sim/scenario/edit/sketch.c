@@ -66,6 +66,14 @@ const char *text_capitalised(struct sketch *sketch, const char *text) {
     return *text >= 'a' && *text <= 'z' ? sketch_format(sketch, "%c%s", *text - 'a' + 'A', text + 1) : text;
 }
 
+const char *text_with_space(struct sketch *sketch, const char *quantity) {
+    const int digits = (int)strspn(quantity, "0123456789.");
+    if (digits == 0 || strchr(" %", quantity[digits]) != NULL) {
+        return quantity;
+    }
+    return sketch_format(sketch, "%.*s %s", digits, quantity, quantity + digits);
+}
+
 char *text_with_double_quotes(char *json) {
     for (char *quote = strchr(json, '\''); quote != NULL; quote = strchr(quote, '\'')) {
         *quote = '"';

@@ -17,6 +17,9 @@ struct sketch {
     cJSON *removed; /* values that have left the tree; pointers to them stay valid */
 
     const char *said, *select;   /* what the edit did, in words; the box to show afterwards, or NULL */
+    const cJSON *step;           /* the step that it added, moved or changed, or NULL */
+    const char *question;        /* about what it had to guess, or NULL */
+    const cJSON *answers;        /* actions, each of which replaces the edit */
     const char *also;            /* what else it removed, in words; "": nothing */
     const char *error, *setting; /* why it is refused, or NULL; the setting that is wrong, or NULL */
 };
@@ -56,6 +59,7 @@ cJSON *tree_element(const cJSON *object, const char *key);   /* the first elemen
 bool text_is(const char *one, const char *other);            /* false if one is NULL */
 const char *text_after(const char *text, const char *start); /* the rest; NULL: the text begins otherwise */
 const char *text_capitalised(struct sketch *sketch, const char *text);
+const char *text_with_space(struct sketch *sketch, const char *quantity); /* "24 h" for "24h" */
 char *text_with_double_quotes(char *json);
 bool is_plain_name(const char *name); /* letters, digits, - and _ */
 

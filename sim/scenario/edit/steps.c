@@ -70,108 +70,7 @@ void step_forget(struct sketch *sketch, const struct step_part *step) {
     dissolve(sketch, step, step_is(step, "hold transaction") ? body_of(step->item) : only_answers ? NULL : miss);
 }
 
-/* ---- Tables ---- */
-
-static void add_name(struct sketch *sketch, struct names *names, const char *name) {
-    for (uint32_t i = 0; i < names->count; i++) {
-        if (text_is(names->items[i], name)) {
-            return;
-        }
-    }
-    names->items =
-        arena_array_reserve(sketch->arena, names->items, names->count, &names->capacity, sizeof *names->items);
-    names->items[names->count++] = name;
-}
-
-const char *table_new_name(struct sketch *sketch, const struct parts *parts, cJSON *system, const char *wanted) {
-    const char *keeper = system_end(sketch, system)->string, *part = wanted;
-    for (int number = 2;
-         table_step(parts, sketch_format(sketch, "%s.%s", keeper, part), "publish " STEPS_ON_TABLES) != NULL;
-         number++) {
-        part = sketch_format(sketch, "%s%d", wanted, number);
-    }
-    return sketch_format(sketch, "%s.%s", system->string, part);
-}
-
-struct names tables_of(struct sketch *sketch, const struct parts *parts, cJSON *system, const char *kinds,
-                       const char *fallback) {
-    struct names names = {0};
-    const cJSON *keeper = system_end(sketch, system);
-    bool wants_lists = text_has_word(kinds, "append");
-    for (uint32_t i = 0; i < parts->step_count; i++) {
-        const struct step_part *step = parts->steps[i];
-        if (step_is(step, kinds) && step->target.system != NULL && system_end(sketch, step->target.system) == keeper &&
-            (wants_lists || table_step(parts, step->target.table, "append") == NULL)) {
-            add_name(sketch, &names, sketch_format(sketch, "%s.%s", system->string, step->target.part));
-        }
-    }
-    if (names.count == 0 && fallback != NULL) {
-        add_name(sketch, &names, table_new_name(sketch, parts, system, fallback));
-    }
-    return names;
-}
-
 /* ---- New steps ---- */
-
-static const struct {
-    const char *kind, *label, *more; /* `more`: further keys */
-    enum operation_kind needs;
-    const char *shares, *table; /* it can use the tables that these steps use, and a new one with this name */
-} uses[] = {
-    {"read", "Read", "", OP_READ, "read write insert increment", NULL},
-    {"write", "Write", "", OP_WRITE, "read write insert", "items"},
-    {"insert", "Insert, unless it exists", "", OP_CAS, "read write insert", "items"},
-    {"increment", "Count", "", OP_INCREMENT, "increment", "counts"},
-    {"delete", "Delete", "", OP_WRITE, "read write insert increment append", NULL},
-    {"append", "Add to a list", "", OP_APPEND, "append", "lists"},
-    {"take", "Work through a list", ", 'do': [{'compute': '1ms'}]", OP_APPEND, "append", NULL},
-    {"lease", "Take a lease", ", 'ttl': '10s', 'if_taken': [{'return': 'rejected'}]", OP_CAS, "lease", "leases"},
-    {"publish", "Publish", "", OP_SEND, "publish", "events"},
-    {"call", "Call", "", OP_REQUEST, "", NULL},
-};
-
-static void add_callees(struct sketch *sketch, struct names *names, const cJSON *service, cJSON *system) {
-    const cJSON *end = system_end(sketch, system);
-    for (const cJSON *endpoint = end != service ? tree_first(end, "endpoints") : NULL; endpoint != NULL;
-         endpoint = endpoint->next) {
-        add_name(sketch, names, sketch_format(sketch, "%s.%s", system->string, endpoint->string));
-    }
-    if (!system_has_steps(end) && !system_has_tables(sketch, system) && !system_has_topics(system) &&
-        (system_can(sketch, system, OP_REQUEST) || system_can(sketch, system, OP_ORDER) ||
-         system_can(sketch, system, OP_ID))) {
-        add_name(sketch, names, system->string);
-    }
-}
-
-/* What a service's step of the kind uses[use] can name. */
-static struct names targets_of(struct outline *outline, const cJSON *service, size_t use) {
-    struct sketch *sketch = outline->sketch;
-    struct names names = {0};
-    EACH_SYSTEM(system, sketch) {
-        bool is_fit = uses[use].needs == OP_SEND ? system_has_topics(system) : system_has_tables(sketch, system);
-        if (uses[use].needs == OP_REQUEST) {
-            add_callees(sketch, &names, service, system);
-        } else if (is_fit && system_can(sketch, system, uses[use].needs) &&
-                   (!text_is(uses[use].kind, "lease") || system_model(sketch, system)->has_lifetimes)) {
-            bool can_fill = uses[use].needs == OP_READ && system_role(system) == BOX_DATABASE;
-            struct names old = tables_of(sketch, &outline->parts, system, uses[use].shares, can_fill ? "items" : NULL);
-            for (uint32_t i = 0; i < old.count; i++) {
-                add_name(sketch, &names, old.items[i]);
-            }
-            if (uses[use].table != NULL) {
-                add_name(sketch, &names, table_new_name(sketch, &outline->parts, system, uses[use].table));
-            }
-        }
-    }
-    return names;
-}
-
-static const char *target_label(struct outline *outline, const cJSON *service, size_t use, const char *name) {
-    const char *table = target_of(outline->sketch, service, name).table;
-    bool is_new =
-        uses[use].needs != OP_REQUEST && table_step(&outline->parts, table, "publish " STEPS_ON_TABLES) == NULL;
-    return is_new ? sketch_format(outline->sketch, "%s (new)", name) : name;
-}
 
 static void offer_step(struct outline *outline, const char *label, const char *list, const char *step) {
     offer(outline, label, "{'do': 'add-step', 'to': '%s', 'step': %s}", list, step);
@@ -180,13 +79,13 @@ static void offer_step(struct outline *outline, const char *label, const char *l
 void offer_new_steps(struct outline *outline, const char *label, const cJSON *service, const char *list) {
     offer_menu(outline, label);
     offer_step(outline, "Compute", list, "{'compute': '1ms'}");
-    for (size_t use = 0; use < sizeof uses / sizeof uses[0] && outline->scenario != NULL; use++) {
-        struct names names = targets_of(outline, service, use);
-        offer_menu(outline, uses[use].label);
+    for (const struct verb *verb = verbs; verb->name != NULL && outline->scenario != NULL; verb++) {
+        const struct names names = verb_targets(outline->sketch, &outline->parts, service, verb);
+        outline->help = verb->help;
+        offer_menu(outline, verb->label);
         for (uint32_t i = 0; i < names.count; i++) {
-            offer_step(
-                outline, target_label(outline, service, use, names.items[i]), list,
-                sketch_format(outline->sketch, "{'%s': '%s'%s}", uses[use].kind, names.items[i], uses[use].more));
+            offer_step(outline, verb_target_label(outline, service, verb, names.items[i]), list,
+                       sketch_format(outline->sketch, "{'%s': '%s'%s}", verb->kind, names.items[i], verb->more));
         }
         offer_menu_end(outline);
     }
@@ -214,6 +113,7 @@ bool edit_add_step(struct sketch *sketch, const cJSON *edit) {
             sketch->said = sketch_format(sketch, "Added the step %s%s", step_words(sketch, step),
                                          publishes ? topic_need_consumer(sketch, step->target.table) : "");
             sketch->select = step->handler->service->string;
+            sketch->step = item;
             return true;
         }
     }
@@ -222,36 +122,21 @@ bool edit_add_step(struct sketch *sketch, const cJSON *edit) {
 
 /* ---- The fields of a step ---- */
 
-static void offer_target(struct outline *outline, const struct step_part *step) {
-    size_t use = 0;
-    while (use < sizeof uses / sizeof uses[0] && !step_is(step, uses[use].kind)) {
-        use++;
-    }
-    if (use == sizeof uses / sizeof uses[0] || !cJSON_IsString(step->argument)) {
-        return;
-    }
-    struct names names = targets_of(outline, step->handler->service, use);
-    add_name(outline->sketch, &names, step->argument->valuestring);
-    const char *label = step_is(step, "call") ? "Endpoint" : step_is(step, "publish") ? "Topic" : "Table";
-    offer_field_begin(outline, (struct offered_field){step->path, step->kind, label, .type = "choice"});
-    json_begin_array(outline->json, "choices");
-    for (uint32_t i = 0; i < names.count; i++) {
-        offer_choice(outline, names.items[i], target_label(outline, step->handler->service, use, names.items[i]));
-    }
-    json_end(outline->json);
-    json_end(outline->json);
-}
-
 static void offer_key(struct outline *outline, const struct step_part *step) {
     if (cJSON_IsObject(tree_member(step->item, "key"))) {
         return;
     }
-    offer_field_begin(outline, (struct offered_field){step->path, "key", "Key", .type = "choice"});
+    const bool has_row = step_is(step, STEPS_ON_TABLES), is_own = tree_member(step->item, "key") == NULL;
+    offer_field_begin(
+        outline,
+        (struct offered_field){step->path, "key", has_row ? "Which row" : "Key", .type = "choice",
+                               .note = is_own ? "Each request is about one key, such as a product or a user." : NULL,
+                               .is_more = !has_row});
     json_begin_array(outline->json, "choices");
-    offer_choice(outline, "", "the request's key");
-    offer_choice(outline, "id", "the request's id: a new key each time");
+    offer_choice(outline, "", "the one asked for");
+    offer_choice(outline, "id", "one for each request");
     if (step->parent != NULL || text_is(tree_text(step->item, "key"), "request")) {
-        offer_choice(outline, "request", "the request's key, whatever the steps around it use");
+        offer_choice(outline, "request", "the one asked for at the start");
     }
     const cJSON *names = tree_member(step->handler->service, "named_keys");
     for (const cJSON *named = cJSON_IsObject(names) ? names->child : NULL; named != NULL; named = named->next) {
@@ -276,19 +161,19 @@ void offer_step_fields(struct outline *outline, const struct step_part *step) {
          {.key = "idle_timeout",
           .label = "Longest idle time",
           .type = "duration",
+          .empty = "no limit",
           .help = "Then a SQL database frees the locks of a server that has crashed"}},
         {"batch", {.key = "within", .label = "Longest wait", .type = "duration"}},
         {"parallel",
-         {.key = "need", .label = "Go on after", .type = "text", .help = "Steps that must succeed; empty: all"}},
-        {"write insert lease", {.key = "ttl", .label = "Expires after", .type = "duration", .help = "Empty: never"}},
+         {.key = "need", .label = "Go on after", .type = "text", .help = "Steps that must succeed", .empty = "all"}},
+        {"write insert lease", {.key = "ttl", .label = "Expires after", .type = "duration", .empty = "never"}},
         {"increment", {.key = "by", .label = "By", .type = "number", .preset = "1"}},
-        {"increment", {.key = "most", .label = "At most", .type = "text", .help = "Empty: no limit"}},
-        {"increment",
-         {.key = "least", .label = "At least", .type = "text", .help = "Empty: no limit", .is_more = true}},
+        {"increment", {.key = "most", .label = "At most", .type = "text", .empty = "no limit"}},
+        {"increment", {.key = "least", .label = "At least", .type = "text", .empty = "no limit", .is_more = true}},
         {"write insert append publish",
          {.key = "size", .label = "Size", .type = "text", .help = "Such as 4KiB", .is_more = true}},
     };
-    offer_target(outline, step);
+    offer_verb_fields(outline, step);
     if (step_is(step, "publish call " STEPS_ON_TABLES)) {
         offer_key(outline, step);
     }
@@ -324,7 +209,8 @@ static cJSON *inner_list(cJSON *step) {
 static void offer_wrappers(struct outline *outline, const struct step_part *step) {
     struct sketch *sketch = outline->sketch;
     cJSON *system = step->target.system;
-    offer_menu(outline, "Run it differently");
+    outline->help = "Puts the step inside another one, which decides when and how often it runs";
+    offer_menu(outline, "Repeat, skip or group it");
     for (size_t i = 0; i < sizeof wrappers / sizeof wrappers[0]; i++) {
         offer_change(outline, wrappers[i].label, step, sketch_format(sketch, "'wrap': %s", wrappers[i].step));
     }
@@ -359,16 +245,10 @@ static void offer_moves(struct outline *outline, const struct step_part *step) {
     offer_menu_end(outline);
 }
 
-/* Steps that store the request's value take the same keys. */
-static void offer_kinds(struct outline *outline, const struct step_part *step) {
+static void offer_insert(struct outline *outline, const struct step_part *step) {
     if (step_is(step, "append") && system_can(outline->sketch, step->target.system, OP_CAS) &&
         table_step(&outline->parts, step->target.table, "take") == NULL) {
         offer_change(outline, "Store it once, under the request's id", step, "'kind': 'insert'");
-    } else if (step_is(step, "write") && tree_member(step->item, "if_changed") == NULL &&
-               system_can(outline->sketch, step->target.system, OP_CAS)) {
-        offer_change(outline, "Write only if the key is empty", step, "'kind': 'insert'");
-    } else if (step_is(step, "insert") && tree_member(step->item, "if_exists") == NULL) {
-        offer_change(outline, "Write even if the key has a value", step, "'kind': 'write'");
     }
 }
 
@@ -438,7 +318,8 @@ void offer_step_actions(struct outline *outline, const struct step_part *step) {
     if (!step_is(step, "sequence return")) {
         offer_wrappers(outline, step);
     }
-    offer_menu(outline, "+ Branch");
+    outline->help = "Adds steps that run only in this case";
+    offer_menu(outline, "+ What if");
     for (size_t i = 0; i < sizeof branches / sizeof branches[0]; i++) {
         bool is_fit = branches[i].kinds != NULL ? step_is(step, branches[i].kinds)
                                                 : !step_is(step, "sequence return compute wait background");
@@ -451,7 +332,7 @@ void offer_step_actions(struct outline *outline, const struct step_part *step) {
         }
     }
     offer_menu_end(outline);
-    offer_kinds(outline, step);
+    offer_insert(outline, step);
     offer_isolation(outline, step);
     offer_moves(outline, step);
     if (body != NULL && body->child != NULL) {
@@ -485,6 +366,7 @@ static void wrap(struct sketch *sketch, const struct step_part *step, const cJSO
     if (tree_member(outer, "parallel") != NULL && next != NULL) {
         tree_insert(body_of(outer), NULL, cJSON_DetachItemViaPointer(step->list, next));
     }
+    sketch->step = outer;
     sketch->said = sketch_format(sketch, "Put the step %s inside %s", step_words(sketch, step), outer->child->string);
 }
 
@@ -506,14 +388,13 @@ bool edit_change_step(struct sketch *sketch, const cJSON *edit) {
         return sketch_refuse(sketch, "That step is gone.");
     }
     sketch->select = step->handler->service->string;
+    sketch->step = step->item;
     if (cJSON_IsObject(wrapper) && cJSON_IsArray(body_of(wrapper))) {
         wrap(sketch, step, wrapper);
     } else if (branch_words(tree_text(edit, "branch")) != NULL && cJSON_IsObject(step->item)) {
         add_branch(sketch, step, tree_text(edit, "branch"));
-    } else if (text_has_word("write insert", tree_text(edit, "kind")) && step_is(step, "write insert append")) {
-        if (step_is(step, "append")) {
-            tree_put(sketch, step->item, "key", tree_new_text("id"));
-        }
+    } else if (text_is(tree_text(edit, "kind"), "insert") && step_is(step, "append")) {
+        tree_put(sketch, step->item, "key", tree_new_text("id"));
         tree_set_key(step->argument, tree_text(edit, "kind"));
         sketch->said =
             sketch_format(sketch, "The step is %s %s now", step->argument->string, step->argument->valuestring);

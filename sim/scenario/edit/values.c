@@ -146,12 +146,20 @@ static void after_step_change(struct sketch *sketch, const cJSON *item) {
 }
 
 static const char *setting_words(const char *setting) {
-    static const char *const words[][2] = {
-        {"nodes", "the servers"},      {"poisson uniform", "the load"},
-        {"duration", "the length"},    {"deadline", "the timeout"},
-        {"pool", "the connections"},   {"at_least at_most equals is", "the goal"},
-        {"at for every", "the fault"}, {"request compute wait median mean", "the time"},
-        {"ttl", "the lifetime"}};
+    static const char *const words[][2] = {{"nodes", "the servers"},
+                                           {"poisson uniform", "the load"},
+                                           {"duration", "the length"},
+                                           {"deadline", "the timeout"},
+                                           {"pool", "the connections"},
+                                           {"at_least at_most equals is", "the goal"},
+                                           {"at for every", "the fault"},
+                                           {"request compute wait median mean", "the time"},
+                                           {"ttl", "the lifetime"},
+                                           {"keys", "the time within which it ignores a repeat"},
+                                           {"key", "the row"},
+                                           {"read write insert increment delete append take lease", "the table"},
+                                           {"publish", "the topic"},
+                                           {"call", "the endpoint"}};
     const char *key = strrchr(setting, '.') != NULL ? strrchr(setting, '.') + 1 : setting;
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
         if (text_has_word(words[i][0], key)) {
@@ -193,6 +201,9 @@ bool edit_set(struct sketch *sketch, const cJSON *edit) {
     if ((rest = text_after(setting, NAME_SETTING)) != NULL) {
         return rename_part(sketch, rest, read_typed(sketch, value, NULL));
     }
+    if ((rest = text_after(setting, VERB_SETTING)) != NULL) {
+        return step_set_verb(sketch, rest, read_typed(sketch, value, NULL));
+    }
     const char *typed = cJSON_IsNull(value) ? "" : read_typed(sketch, value, setting_find(sketch->tree, setting, NULL));
     EACH_USERS(users, sketch) {
         if ((rest = text_after(setting, sketch_format(sketch, "%s.mix.", users.path))) != NULL) {
@@ -212,7 +223,17 @@ bool edit_set(struct sketch *sketch, const cJSON *edit) {
             prepare_use(sketch, system, text_after(rest, "uses."));
         }
     }
-    return set_plainly(sketch, setting, typed);
+    const char *call = *typed != '\0' && sketch->is_valid ? call_path_of(sketch, setting) : NULL;
+    const int64_t attempts = call != NULL ? call_attempts(sketch, call) : 0;
+    if (!set_plainly(sketch, setting, typed)) {
+        return false;
+    }
+    const cJSON *now = setting_find(sketch->tree, setting, NULL);
+    int64_t time = 0;
+    if (call != NULL && (text_is(strrchr(setting, '.'), ".attempts") || (json_read_time(now, &time) && time > 0))) {
+        call_fit_times(sketch, call, attempts);
+    }
+    return true;
 }
 
 /* ---- Other edits ---- */
@@ -241,6 +262,9 @@ bool edit_bake(struct sketch *sketch, const cJSON *edit) {
     }
     for (const cJSON *fault = tree_element(edit, "faults"); fault != NULL; fault = fault->next) {
         tree_insert(tree_need(sketch, sketch->tree, "faults", "[]"), NULL, tree_copy(fault));
+    }
+    for (const cJSON *goal = tree_element(edit, "goals"); goal != NULL; goal = goal->next) {
+        tree_insert(tree_need(sketch, sketch->tree, "expect", "[]"), NULL, tree_copy(goal));
     }
     remove_nulls(sketch, sketch->tree);
     sketch->said = "Wrote the settings into the text";

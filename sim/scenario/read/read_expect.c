@@ -71,7 +71,7 @@ static const struct field expectation_fields[] = {
      .schema = "{\"type\": [\"string\", \"array\", \"object\"]}",
      .expected = "an endpoint, two tables, or {\"read\": \"get\", \"write\": \"edit\"}",
      .meaning = "With a \"check\" of services: the endpoint whose requests it judges. For a check of reads and writes, "
-                "{\"read\": \"get\", \"write\": \"edit\"}; for tables-agree, two tables"},
+                "{\"read\": \"get\", \"write\": \"edit\"}; for tables-agree and all-or-none, two tables"},
     {.name = "in",
      .type = FIELD_CUSTOM,
      .schema = "{\"type\": \"string\"}",

@@ -26,7 +26,8 @@ static uint32_t read_table(struct design_reader *reading, const cJSON *item) {
     return name != NULL ? names_known_table(reading, item, false, name) : DESIGN_NONE;
 }
 
-static const char *read_two_tables(struct design_reader *reading, const cJSON *of, struct check_subject *subject) {
+static const char *read_two_tables(struct design_reader *reading, const cJSON *of, bool needs_values,
+                                   struct check_subject *subject) {
     struct reader *reader = reading->reader;
     if (reader_array(reader, of, 2, 2, "two tables such as [\"db.items\", \"search.items\"]") == UINT32_MAX) {
         return NULL;
@@ -37,7 +38,9 @@ static const char *read_two_tables(struct design_reader *reading, const cJSON *o
         return NULL;
     }
     const struct design_table *one = &reading->tables[subject->table], *other = &reading->tables[subject->other_table];
-    if (one == other || one->kind != TABLE_VALUES || other->kind != TABLE_VALUES) {
+    if (one == other && !needs_values) {
+        reader_fail(reader, of, "found \"%s\" twice; expected two different tables", one->name);
+    } else if (needs_values && (one == other || one->kind != TABLE_VALUES || other->kind != TABLE_VALUES)) {
         reader_fail(reader, of, "found \"%s\" and \"%s\"; expected two different tables of values, not lists or topics",
                     one->name, other->name);
     }
@@ -137,6 +140,10 @@ void read_subject(struct reader *reader, const cJSON *item, const struct check *
         return;
     }
     size_t mark = reader_enter(reader, "of");
-    subject->text = (about == CHECK_ABOUT_TABLES ? read_two_tables : read_two_endpoints)(reader->design, of, subject);
+    if (about == CHECK_ABOUT_TABLES) {
+        subject->text = read_two_tables(reader->design, of, strcmp(check->name, "tables-agree") == 0, subject);
+    } else {
+        subject->text = read_two_endpoints(reader->design, of, subject);
+    }
     reader_leave(reader, mark);
 }

@@ -21,9 +21,16 @@ enum { MOST_SINGLES = 24, MOST_SEEDS = 30, LEAST_TRIES = 5, MOST_SHRINKING_RUNS 
 static const double hunting_share = 0.7, more_failures = 0.001;
 
 struct weakness {
-    enum { WEAK_NOWHERE, WEAK_FAILURES, WEAK_BOUND, WEAK_CHECK } kind; /* from the least to the most telling */
-    struct phrase name;                                                /* says which goal */
+    enum {
+        WEAK_NOWHERE,
+        WEAK_FAILURES,
+        WEAK_BOUND,
+        WEAK_USUAL,
+        WEAK_CHECK
+    } kind;             /* from the least to the most telling */
+    struct phrase name; /* says which goal */
     double failed_share;
+    uint32_t usual_goal; /* for WEAK_USUAL */
 };
 
 struct variant {
@@ -110,13 +117,31 @@ static double failed_share(const struct run *run) {
     return course.failed > 0 ? (double)course.failed / (double)(course.ok + course.failed) : 0;
 }
 
+static uint32_t own_goal_count(const struct hunt *hunt) {
+    return hunt->scenario->expectation_count - hunt->order->usual_goals;
+}
+
+static bool is_usual(const struct hunt *hunt, const struct run *run, const struct run_check *check) {
+    for (uint32_t i = own_goal_count(hunt); i < run->scenario->expectation_count; i++) {
+        if (goal_violated_check(run, &run->scenario->expectations[i]) == check) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Returns their number; free() the list. Its first is the most telling. */
 static uint32_t list_weaknesses(const struct hunt *hunt, const struct run *run, struct weakness **list) {
     uint32_t count = 0;
     *list = memory_new((size_t)run->check_count + run->expectation_count + 1, sizeof **list);
     for (uint32_t i = 0; i < run->check_count; i++) {
-        if (run_check_is_unexpected(run, &run->checks[i])) {
+        if (run_check_is_unexpected(run, &run->checks[i]) && !is_usual(hunt, run, &run->checks[i])) {
             (*list)[count++] = (struct weakness){.kind = WEAK_CHECK, .name = phrase_of("%s", run->checks[i].label)};
+        }
+    }
+    for (uint32_t i = 0; i < hunt->order->usual_goals; i++) {
+        if (goal_violated_check(run, &run->scenario->expectations[own_goal_count(hunt) + i]) != NULL) {
+            (*list)[count++] = (struct weakness){.kind = WEAK_USUAL, .name = phrase_of("%u", i), .usual_goal = i};
         }
     }
     for (uint32_t i = 0; i < run->expectation_count; i++) {
@@ -276,7 +301,8 @@ static void keep_worst(struct hunt *hunt, struct variant variant, struct variant
 
 static bool may_try(struct hunt *hunt, const struct weakness *worst, uint32_t most, const char *words) {
     const double share = fmin(fmax((double)hunt->tries / most, (double)hunt->events / MOST_EVENTS), 1);
-    const bool may = worst->kind != WEAK_CHECK && (hunt->tries < LEAST_TRIES || hunt->events < MOST_EVENTS) &&
+    const bool is_done = worst->kind == WEAK_CHECK || (worst->kind == WEAK_USUAL && !hunt->has_checks);
+    const bool may = !is_done && (hunt->tries < LEAST_TRIES || hunt->events < MOST_EVENTS) &&
                      goes_on(hunt, hunting_share * share, words);
     hunt->tries += may;
     return may;
@@ -294,7 +320,7 @@ static struct weakness find_variant(struct hunt *hunt, struct variant *best) {
         keep_worst(hunt, variant, best, &worst);
     }
     for (uint64_t seed = 1; seed <= MOST_SEEDS && (worst.kind == WEAK_NOWHERE || hunt->has_checks) &&
-                            may_try(hunt, &worst, most, "Trying mixes of faults");
+                            worst.kind != WEAK_USUAL && may_try(hunt, &worst, most, "Trying mixes of faults");
          seed++) {
         keep_worst(hunt, draw_variant(hunt, seed), best, &worst);
     }
@@ -374,7 +400,7 @@ static void shrink(struct hunt *hunt, struct variant *variant, const struct weak
 /* ---- The search ---- */
 
 static void run_unchanged(struct hunt *hunt) {
-    for (uint32_t i = 0; i < hunt->scenario->expectation_count; i++) {
+    for (uint32_t i = 0; i < own_goal_count(hunt); i++) {
         const struct expectation *goal = &hunt->scenario->expectations[i];
         hunt->has_goals = hunt->has_goals || goal_is_wish(goal);
         hunt->has_checks = hunt->has_checks || (goal_is_wish(goal) && goal->kind == EXPECT_CHECK);
@@ -385,13 +411,25 @@ static void run_unchanged(struct hunt *hunt) {
     run_free(run);
 }
 
+static bool has_own_weakness(const struct hunt *hunt) {
+    for (uint32_t i = 0; i < hunt->known_count; i++) {
+        if (hunt->known[i].kind != WEAK_USUAL) {
+            return true;
+        }
+    }
+    return false;
+}
+
 struct weak_spot weak_spot_find(const struct scenario *scenario, const struct weak_spot_order *order) {
     assert(!scenario_has_programs(scenario));
     struct hunt hunt = {.order = order, .scenario = scenario, .tree = cJSON_Parse(scenario->resolved)};
     struct variant variant = {0};
     run_unchanged(&hunt);
     const struct weakness weakness = find_variant(&hunt, &variant);
-    struct weak_spot spot = {.tries = hunt.tries, .has_own_weakness = hunt.known_count > 0};
+    struct weak_spot spot = {.tries = hunt.tries,
+                             .has_own_weakness = has_own_weakness(&hunt),
+                             .is_usual = weakness.kind == WEAK_USUAL,
+                             .usual_goal = weakness.usual_goal};
     if (weakness.kind != WEAK_NOWHERE) {
         shrink(&hunt, &variant, &weakness);
     }

@@ -15,6 +15,9 @@ struct weak_spot_order {
      */
     bool (*progress)(void *context, double share, const char *words);
     void *context;
+    /* So many of the last expectations are checks that the author did not ask for. They are preferred to a bound, but
+     * not to the author's own checks. */
+    uint32_t usual_goals;
 };
 
 struct weak_spot {
@@ -23,6 +26,8 @@ struct weak_spot {
     cJSON *faults, *sets;
     uint32_t tries;        /* runs with faults, without those for shrinking */
     bool has_own_weakness; /* a goal breaks even without further faults */
+    bool is_usual;         /* what broke is one of the usual goals */
+    uint32_t usual_goal;   /* its index among them */
     bool is_stopped;
 };
 

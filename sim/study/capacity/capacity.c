@@ -498,6 +498,9 @@ bool capacity_find(const struct scenario *scenario, const struct capacity_option
                    struct text *errors) {
     assert(options->seed_count >= 1 && options->seed_count <= CAPACITY_MOST_SEEDS);
     struct search search = {.options = options, .dial = load_dial_of(scenario), .errors = errors};
+    if (options->most_operations > 0) {
+        load_dial_afford(&search.dial, options->most_operations);
+    }
     *capacity = (struct capacity){
         .counts_clients = search.dial.counts_clients, .own = search.dial.own, .has_goals = has_goals(scenario)};
     if (!can_search(scenario, &search.dial, errors)) {

@@ -15,8 +15,9 @@ enum { CAPACITY_MOST_SEEDS = 1000 };
 struct capacity_options {
     const struct model_list *models;
     uint64_t first_seed;
-    uint32_t seed_count; /* from 1 to CAPACITY_MOST_SEEDS */
-    double start;        /* the first load to try; 0: the scenario's own */
+    uint32_t seed_count;    /* from 1 to CAPACITY_MOST_SEEDS */
+    double start;           /* the first load to try; 0: the scenario's own */
+    double most_operations; /* that one run can afford; 0: two million */
     /* Called before each run; false stops the search. May be NULL. */
     bool (*progress)(void *context, uint64_t seed, const char *load);
     void *context;

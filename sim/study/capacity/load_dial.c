@@ -31,7 +31,8 @@ static double three_digits(double value) {
 }
 
 struct load_dial load_dial_of(const struct scenario *scenario) {
-    struct load_dial dial = {.scenario = scenario, .counts_clients = sum_loads(scenario, false) == 0};
+    struct load_dial dial = {
+        .scenario = scenario, .most_operations = MOST_OPERATIONS, .counts_clients = sum_loads(scenario, false) == 0};
     double operations = 0; /* at the scenario's own load */
     dial.own = sum_loads(scenario, dial.counts_clients);
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
@@ -47,13 +48,21 @@ struct load_dial load_dial_of(const struct scenario *scenario) {
     return dial;
 }
 
+void load_dial_afford(struct load_dial *dial, double operations) {
+    if (!dial->counts_clients) {
+        const double most = three_digits(dial->most * operations / dial->most_operations);
+        dial->most = most > dial->own ? most : dial->own;
+    }
+    dial->most_operations = operations;
+}
+
 bool load_dial_turns(const struct load_dial *dial, const struct workload_config *workload) {
     return load_of(workload, dial->counts_clients) > 0;
 }
 
 void load_dial_note(struct load_dial *dial, double load, uint64_t operations) {
     if (dial->counts_clients && operations > 0) {
-        double affordable = (double)(uint64_t)(load * MOST_OPERATIONS / (double)operations);
+        double affordable = (double)(uint64_t)(load * dial->most_operations / (double)operations);
         dial->most = affordable < load ? load : affordable < MOST_CLIENTS ? affordable : MOST_CLIENTS;
     }
 }

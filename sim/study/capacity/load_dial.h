@@ -10,12 +10,14 @@
 struct load_dial {
     const struct scenario *scenario;
     bool counts_clients;
-    double own;         /* the scenario's load; 0: it has none that can be changed */
-    double least, most; /* the loads that are worth a run, and that a run can afford */
-    sim_time warmup;    /* in place of the scenario's own; 0: none */
+    double own;             /* the scenario's load; 0: it has none that can be changed */
+    double least, most;     /* the loads that are worth a run, and that a run can afford */
+    sim_time warmup;        /* in place of the scenario's own; 0: none */
+    double most_operations; /* that one run can afford */
 };
 
 struct load_dial load_dial_of(const struct scenario *scenario);
+void load_dial_afford(struct load_dial *dial, double operations); /* lowers `most` to runs of this size */
 
 bool load_dial_turns(const struct load_dial *dial, const struct workload_config *workload); /* it is part of the load */
 

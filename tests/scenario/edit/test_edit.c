@@ -43,6 +43,73 @@ START_TEST(a_url_shortener_is_drawn_broken_and_repaired) {
 }
 END_TEST
 
+/* Takes back the edit that asked, as the page does. */
+static void connect_and_answer(const char *id, const char *labels, const char *answer, const char *inner) {
+    char *before = memory_text(drawing.text);
+    drawing_click(&drawing, id, labels);
+    const cJSON *action = drawing_find(json_get(drawing.answer, "answers"), "label", answer);
+    ck_assert_msg(action != NULL, "no answer %s", answer);
+    action = inner != NULL ? drawing_find(action, "label", inner) : action;
+    cJSON *edit = cJSON_Duplicate(json_get(action, "edit"), true);
+    free(drawing.text);
+    drawing.text = before;
+    ck_assert_msg(drawing_try(&drawing, edit), "%s", drawing_words(&drawing));
+    ck_assert_ptr_null(json_get(drawing.answer, "question"));
+    cJSON_Delete(edit);
+}
+
+static const char *trait_of(const char *id) {
+    return json_get(drawing_find(drawing.outline, "id", id), "trait")->valuestring;
+}
+
+START_TEST(a_checkout_loses_orders_and_then_charges_twice) {
+    drawing_open(&drawing, NULL);
+    set("duration", "40s");
+    drawing_click(&drawing, "api", "Connect to/a new outside service");
+    connect_and_answer("api", "Connect to/a new database", "Add a row", NULL);
+    EXPECT_TEXT("{\"insert\": \"db.items\", \"key\": \"id\"}");
+    EXPECT_NO_TEXT("filled");
+    drawing_click(&drawing, "add_goal", "Each get is executed once by outside");
+    drawing_click(&drawing, "add_goal", "Both outside and db.items, or neither");
+    drawing_click(&drawing, "api", "Crash after a step/call outside");
+    ck_assert_int_eq(whole_run_judged(drawing.text, 1, "all-or-none").verdict, VERDICT_VIOLATED);
+    ck_assert_int_eq(whole_run_judged(drawing.text, 1, "exactly-once").verdict, VERDICT_HOLDS);
+    set("workload.retries.attempts", "3");
+    ck_assert_str_eq(trait_of("users:0"), "3 attempts of 1 s");
+    ck_assert_str_eq(trait_of("outside"), "executes every repeat");
+    EXPECT_TEXT("\"deadline\": \"3.3s\""); /* three attempts, and pauses of 100 ms and 200 ms */
+    ck_assert_int_eq(whole_run_judged(drawing.text, 1, "all-or-none").verdict, VERDICT_HOLDS);
+    ck_assert_int_eq(whole_run_judged(drawing.text, 1, "exactly-once").verdict, VERDICT_VIOLATED);
+    drawing_click(&drawing, "outside", "Let outside ignore repeats (an idempotency key)");
+    ck_assert_str_eq(trait_of("outside"), "ignores repeats for 24 h");
+    ck_assert_int_eq(whole_run_judged(drawing.text, 1, "exactly-once").verdict, VERDICT_HOLDS);
+    set("workload.deadline", "2s");
+    ck_assert_ptr_nonnull(
+        drawing_find(drawing.outline, "note", "If a server does not answer, the time is up after 2 of them."));
+}
+END_TEST
+
+START_TEST(a_step_changes_its_verb_and_reads_a_list) {
+    drawing_open(&drawing, NULL);
+    drawing_click(&drawing, "api", "Connect to/a new database");
+    drawing_click(&drawing, "api>db", "Change what it does/Add to a list");
+    EXPECT_TEXT("{\"append\": \"db.lists\"}");
+    EXPECT_NO_TEXT("items");
+    set("name:tables.db.lists", "messages");
+    drawing_click(&drawing, "api", "+ Endpoint/that reads db.messages");
+    set("verb:systems.api.endpoints.get2.1", "increment"); /* a list is no counter */
+    EXPECT_TEXT("{\"increment\": \"db.counts\"}");
+    set("verb:systems.api.endpoints.get.1", "write"); /* nothing else uses its table */
+    EXPECT_TEXT("{\"write\": \"db.messages\"}");
+    drawing_click(&drawing, "systems.api.endpoints.get.1", "Move/Up");
+    ck_assert_str_eq(json_get(drawing.answer, "step")->valuestring, "systems.api.endpoints.get.0");
+    connect_and_answer("api", "Connect to/a new database", "For each get2", "Count");
+    EXPECT_TEXT("{\"increment\": \"db.counts\"}, {\"increment\": \"db2.counts\"}");
+    expect_refusal("{\"do\": \"set\", \"setting\": \"verb:systems.api.endpoints.get.0\", \"value\": \"take\"}",
+                   "no table");
+}
+END_TEST
+
 /* The order in which people draw does not matter. */
 START_TEST(boxes_can_come_before_their_arrows) {
     static const char *const boxes[] = {"Cache", "Database", "Log", "Service", "Database"};
@@ -64,14 +131,14 @@ START_TEST(an_outbox_keeps_the_message_of_a_crashed_server) {
     drawing_open(&drawing, NULL);
     set("duration", "30s");
     drawing_click(&drawing, "add", "Database");
-    drawing_click(&drawing, "systems.api.endpoints.get", "+ Step/Write/db.items (new)");
+    drawing_click(&drawing, "systems.api.endpoints.get", "+ Step/Write a row/db.items (new)");
     set("systems.api.endpoints.get.1.key", "id");
     drawing_click(&drawing, "api", "Connect to/a new queue");
     drawing_click(&drawing, "add", "Database");
-    drawing_click(&drawing, "systems.worker.consumes.queue.events", "+ Step/Write/db2.items (new)");
+    drawing_click(&drawing, "systems.worker.consumes.queue.events", "+ Step/Write a row/db2.items (new)");
     set("systems.worker.consumes.queue.events.1.key", "id");
     drawing_click(&drawing, "add_goal", "More/db.items and db2.items agree in the end");
-    drawing_click(&drawing, "api", "Crash after/write db.items");
+    drawing_click(&drawing, "api", "Crash after a step/write db.items");
     ck_assert_int_eq(whole_run_judged(drawing.text, 1, "tables-agree").verdict, VERDICT_VIOLATED);
     drawing_click(&drawing, "systems.api.endpoints.get.2", "Publish from the database's changes (an outbox)");
     ck_assert_int_eq(whole_run_judged(drawing.text, 1, "tables-agree").verdict, VERDICT_HOLDS);
@@ -91,7 +158,8 @@ START_TEST(a_value_changes_only_its_own_bytes) {
     EXPECT_TEXT("\"250/s\"");
     EXPECT_TEXT("{\"request\": \"7ms\"}, // for each request of the cache");
     EXPECT_TEXT("{\"read\": 0.8, \"write\": 0.2}");
-    EXPECT_TEXT("\"uses\": {\"cache\": {\"system\": \"cache\", \"retries\": {\"attempts\": 3}}},");
+    EXPECT_TEXT(
+        "\"uses\": {\"cache\": {\"system\": \"cache\", \"retries\": {\"attempts\": 3, \"timeout\": \"500ms\"}}},");
     free(before);
 }
 END_TEST
@@ -247,7 +315,7 @@ START_TEST(a_lost_update_is_a_goal_and_has_three_repairs) {
     static const char *const repairs[][2] = {
         {"systems.api.endpoints.go.0.do.0", "Lock the row"},
         {"systems.api.endpoints.go.0", "Isolation/Repeatable read"},
-        {"systems.api.endpoints.go.0.do.2", "+ Branch/if it has changed since the read"}};
+        {"systems.api.endpoints.go.0.do.2", "+ What if/if it has changed since the read"}};
     drawing_open_text(&drawing, BANK("[{\"transaction\": \"db\", \"do\": "
                                      "[{\"read\": \"db.t\"}, {\"wait\": \"20ms\"}, {\"write\": \"db.t\"}]}]"));
     drawing_click(&drawing, "add_goal", "More/No update of db.t is lost");
@@ -267,7 +335,7 @@ START_TEST(a_lock_needs_a_transaction_and_a_sum_needs_a_falling_counter) {
     ck_assert_ptr_null(drawing_find(drawing.outline, "label", "The counters of db.n add up to 0"));
     set("systems.api.endpoints.go.1.by", "-10");
     set("systems.api.endpoints.go.1.least", "-50");
-    drawing_click(&drawing, "systems.api.endpoints.go.1", "+ Branch/if it is full");
+    drawing_click(&drawing, "systems.api.endpoints.go.1", "+ What if/if it is full");
     drawing_click(&drawing, "add_goal", "More/The counters of db.n add up to 0");
     EXPECT_TEXT("\"db.n/counter.sum\"");
     EXPECT_NO_TEXT("\"most\"");
@@ -283,6 +351,8 @@ static Suite *make_suite(void) {
     TCase *tests = tcase_create("edits");
     tcase_add_checked_fixture(tests, NULL, close_drawing);
     tcase_add_test(tests, a_url_shortener_is_drawn_broken_and_repaired);
+    tcase_add_test(tests, a_checkout_loses_orders_and_then_charges_twice);
+    tcase_add_test(tests, a_step_changes_its_verb_and_reads_a_list);
     tcase_add_test(tests, boxes_can_come_before_their_arrows);
     tcase_add_test(tests, an_outbox_keeps_the_message_of_a_crashed_server);
     tcase_add_loop_test(tests, a_lost_update_is_a_goal_and_has_three_repairs, 0, 3);

@@ -53,7 +53,7 @@ static void find_places(struct walk *walk, const cJSON *item, uint32_t depth) {
     bool has_actions =
         cJSON_IsArray(item) && (json_get(item->child, "edit") != NULL || json_get(item->child, "menu") != NULL);
     bool is_field = json_get(item, "setting") != NULL &&
-                    text_has_word("Name Table Topic Endpoint Consumes Servers", text_at(item, "label"));
+                    text_has_word("Name Does Table Topic Endpoint Consumes Servers Attempts", text_at(item, "label"));
     for (uint32_t i = 0;
          i < (has_actions && depth < 4 ? 4u : has_actions || is_field) && walk->place_count < MOST_PLACES; i++) {
         walk->places[walk->place_count++] = item;

@@ -158,6 +158,37 @@ START_TEST(a_crashed_consumer_counts_clicks_twice) {
 }
 END_TEST
 
+#define SHOP(steps, more)                                                                                              \
+    "{'title': 't', 'duration': '21s', 'warmup': '1s', 'systems': {'api': {'model': 'service', 'endpoints': {'buy': "  \
+    "[" steps "]}},"                                                                                                   \
+    "'db': {'like': 'postgres'}}, 'workload': {'kind': 'api', 'target': 'api', 'clients': 20, 'arrivals': "            \
+    "{'uniform': '100/s'}, 'from': '1s'}" more "}"
+
+START_TEST(a_list_that_nobody_takes_from_is_no_backlog) {
+    struct shown *it = show(SHOP("{'append': 'db.messages'}", ""), NULL, NULL, NULL);
+    ck_assert_str_eq(words_at(it, "sentence.lead"), "Every request succeeds");
+    look_at(it, 15);
+    ck_assert_str_eq(words_at(it, "boxes.db.tone"), "plain");
+    forget(it);
+}
+END_TEST
+
+/* The only server is down for a quarter of the run. */
+START_TEST(each_share_of_failures_says_its_time) {
+    struct shown *it =
+        show(SHOP("{'write': 'db.t'}", ", 'faults': [{'at': '5s', 'for': '5s', 'crash': 'api'}]"), NULL, NULL, NULL);
+    ck_assert_str_eq(words_at(it, "sentence.lead"), "25% of the requests fail");
+    ck_assert_str_eq(words_at(it, "sentence.span"), "over the whole run, from 1 s to 21 s");
+    ck_assert_str_eq(words_at(it, "sentence.cause"), "While api is down, from 5 s to 10 s, all requests fail.");
+    forget(it);
+    it = show(SHOP("{'write': 'db.t'}", ", 'faults': [{'at': '5s', 'for': '5s', 'crash': 'db'}]"), NULL, NULL, NULL);
+    look_at(it, 8);
+    ck_assert_str_eq(words_at(it, "span"), "from 7 s to 8 s");
+    ck_assert_str_eq(words_at(it, "note.words"), "so all calls from api to it fail");
+    forget(it);
+}
+END_TEST
+
 START_TEST(the_leader_s_fault_is_blamed_and_not_a_later_one) {
     struct shown *it = show(raft, "systems.store.nodes=5",
                             "faults=[{\"at\": \"8s\", \"partition\": {\"isolate\": \"leader\"}}, {\"at\": \"8.1s\", "
@@ -338,6 +369,8 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, the_missed_goal_leads_with_its_number_and_occasion);
     tcase_add_test(tests, a_crashed_consumer_counts_clicks_twice);
     tcase_add_loop_test(tests, a_question_about_time_gets_a_guess_in_time, 0, 2);
+    tcase_add_test(tests, a_list_that_nobody_takes_from_is_no_backlog);
+    tcase_add_test(tests, each_share_of_failures_says_its_time);
     tcase_add_test(tests, the_leader_s_fault_is_blamed_and_not_a_later_one);
     tcase_add_test(tests, boxes_arrows_and_steps_have_the_scenario_s_numbers);
     tcase_add_test(tests, an_election_opens_the_run_and_plays_slowly);

@@ -84,6 +84,38 @@ START_TEST(a_core_that_takes_10_ms_serves_100_a_second) {
 }
 END_TEST
 
+/* Four cores of 2 ms serve 2,000 a second. */
+START_TEST(a_long_run_is_shortened_and_the_limit_is_not_above_the_cores) {
+    static const char start[] = "99% of the requests succeed up to 1,";
+    cJSON *answer = search(search_limit,
+                           "{'title': 't', 'duration': '2min', 'systems': {'api': {'model': 'station', 'cores': 4, "
+                           "'service': {'request': '2ms'}}}, 'workload': {'kind': 'requests', 'target': 'api', "
+                           "'clients': 100, 'arrivals': {'poisson': '100/s'}}}",
+                           0);
+    ck_assert_msg(strncmp(words_of(answer, "lead"), start, strlen(start)) == 0, "%s", words_of(answer, "lead"));
+    ck_assert_double_ge(strtod(words_of(answer, "lead") + strlen(start), NULL), 880);
+    ck_assert_ptr_nonnull(strstr(words_of(answer, "cause"), "the run now lasts 20 s"));
+    ck_assert_ptr_nonnull(strstr(words_of(answer, "text"), "\"duration\": \"20s\""));
+    cJSON_Delete(answer);
+}
+END_TEST
+
+START_TEST(a_checkout_without_goals_charges_without_an_order) {
+    cJSON *answer = search(search_weak_spot,
+                           "{'title': 't', 'duration': '12s', 'systems': {'api': {'model': 'service', 'endpoints': "
+                           "{'buy': [{'call': 'bank'}, {'insert': 'db.orders', 'key': 'id'}]}}, 'bank': {'model': "
+                           "'provider'}, 'db': {'like': 'postgres'}}, 'workload': {'kind': 'api', 'target': 'api', "
+                           "'clients': 5, 'arrivals': {'poisson': '10/s'}}}",
+                           0);
+    ck_assert_ptr_nonnull(strstr(words_of(answer, "lead"), "executed by bank, but not written to db.orders"));
+    struct scenario *scenario = read_text(answer);
+    ck_assert_uint_eq(scenario->expectation_count, 1);
+    ck_assert_str_eq(scenario->expectations[0].subject, "all-or-none");
+    scenario_free(scenario);
+    cJSON_Delete(answer);
+}
+END_TEST
+
 START_TEST(a_weak_spot_is_the_user_s_text_with_one_more_fault) {
     cJSON *answer = search(search_weak_spot, CLICKS("{'increment': 'stats.clicks'}"), 0);
     ck_assert_ptr_nonnull(strstr(words_of(answer, "lead"), "counted twice"));
@@ -127,6 +159,8 @@ static Suite *make_suite(void) {
     tcase_set_timeout(tests, 120);
     tcase_add_test(tests, a_core_that_takes_10_ms_serves_100_a_second);
     tcase_add_test(tests, a_weak_spot_is_the_user_s_text_with_one_more_fault);
+    tcase_add_test(tests, a_long_run_is_shortened_and_the_limit_is_not_above_the_cores);
+    tcase_add_test(tests, a_checkout_without_goals_charges_without_an_order);
     tcase_add_test(tests, a_correct_design_is_not_accused);
     tcase_add_loop_test(tests, a_search_can_be_stopped_and_refuses_a_wrong_text, 0, 2);
     suite_add_tcase(suite, tests);

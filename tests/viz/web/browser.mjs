@@ -22,8 +22,15 @@ export const tell = (name, problems) => console.log(JSON.stringify({ name, probl
 /** @param {string} name @param {unknown} found @param {RegExp | string} wanted */
 export const expect = (name, found, wanted) =>
     tell(name, (typeof wanted === 'string' ? found === wanted : wanted.test(String(found))) ? [] : [`found ${found}; expected ${wanted}`]);
-/** Asks for a case: `spacelike run` gives this trace. @param {string} name @param {string[]} run @param {string} trace */
-export const repeat = (name, run, trace) => console.log(JSON.stringify({ name, run, trace }));
+/** Asks for a case: `spacelike run` gives this trace, and agrees with this headline.
+ * @param {string} name @param {string[]} run @param {string} trace @param {object} [headline] from `headlineOf` */
+export const repeat = (name, run, trace, headline) => console.log(JSON.stringify({ name, run, trace, headline }));
+/** @param {any} page */
+export const headlineOf = page => page.evaluate(() => ({
+    lead: document.querySelector('.headline h1 span')?.textContent,
+    whole: document.querySelector('.headline h1')?.textContent,
+    is_missed: document.querySelector('.aim.is-missed') !== null,
+}));
 
 /* A timeout only says what is missing. This adds what the pages show instead. */
 process.once('uncaughtException', async error => {

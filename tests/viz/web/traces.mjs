@@ -8,7 +8,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInThisContext } from 'node:vm';
-import { wasi } from '../../../viz/web/files.js';
+import { Exit, wasi } from '../../../viz/web/files.js';
 import { programs } from '../../../viz/web/programs.js';
 
 const [program, module, ...scenarios] = process.argv.slice(2);
@@ -29,8 +29,8 @@ const evaluate = (expression, filename) => runInThisContext(expression, { filena
 /** @param {string} text */
 const bytes = text => new TextEncoder().encode(text + '\0');
 
-/** @param {string} path */
-async function traceInPage(path) {
+/** @param {string} path @param {boolean} isWide as in viz/web/page/session.js @returns {Promise<string>} */
+async function traceInPage(path, isWide) {
     /** @type {any} */
     let wasm;
     let printed = '';
@@ -46,6 +46,7 @@ async function traceInPage(path) {
     });
     wasm = instance.exports;
     wasm._initialize();
+    if (isWide) wasm.widen_room();
     const place = (/** @type {string} */ text) => {
         const content = bytes(text), at = wasm.take_room(content.length) >>> 0;
         new Uint8Array(wasm.memory.buffer).set(content, at);
@@ -59,7 +60,7 @@ async function traceInPage(path) {
         const status = wasm.open_scenario(place(path), place(readFileSync(path, 'utf8')), place(''), place(''));
         return status === 0 ? words(wasm.trace()) : words(wasm.last_words());
     } catch (error) {
-        return `${printed}${error}`;
+        return !isWide && error instanceof Exit && error.status === 4 ? traceInPage(path, true) : `${printed}${error}`;
     }
 }
 
@@ -71,11 +72,7 @@ for (const [index, path] of scenarios.entries()) {
     } catch (error) {
         expected = /** @type {any} */ (error).stdout; /* a violation that the scenario does not expect */
     }
-    const trace = expected.match(/trace ([0-9a-f]{16})/)?.[1], found = await traceInPage(path);
-    if (found.startsWith('spacelike: out of memory')) {
-        console.log(`ok ${index + 1} - ${path} # SKIP it takes more memory than a page has, and says so`);
-        continue;
-    }
+    const trace = expected.match(/trace ([0-9a-f]{16})/)?.[1], found = await traceInPage(path, false);
     const isGood = trace !== undefined && trace === found;
     failed += isGood ? 0 : 1;
     console.log(`${isGood ? 'ok' : 'not ok'} ${index + 1} - ${path}`);

@@ -41,6 +41,7 @@ async function walk(name, device) {
     await look('empty', box('api'));
     await press(box('api').locator('.port'));
     await pick('a new database');
+    await pick('Read a row');
     await look('database', box('db'));
     await press(page.locator('.plus[data-id="api>db"]'));
     await shoot(page, `${name}-${String(steps).padStart(2, '0')}-menu`);
@@ -56,6 +57,7 @@ async function walk(name, device) {
     await look('endpoints', inPanel('click'));
     await press(inPanel('Connect to'));
     await pick('a new log');
+    await pick('For each click');
     await box('worker').waitFor();
     await closePanel();
     await look('log', box('worker'));
@@ -65,6 +67,7 @@ async function walk(name, device) {
     await appears(page, '#panel h2', 'counter');
     await press(inPanel('Connect to'));
     await pick('a new database');
+    await pick('Count');
     await box('stats').waitFor();
     await closePanel();
     await trace(page);

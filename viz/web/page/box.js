@@ -14,12 +14,13 @@ export class BoxView {
         this.name = on.onSelect ? button('', on.onSelect, 'name') : element('b', '', 'name');
         this.dots = element('span', undefined, 'nodes');
         this.kind = element('span', '', 'kind');
+        this.trait = element('span', '', 'trait');
         this.number = element('b', '', 'number');
         this.detail = element('span', '', 'detail');
-        this.opener = button('Open', () => on.onOpen?.(), 'open');
+        this.opener = button('Look inside', () => on.onOpen?.(), 'open');
         this.port = button('→', () => {}, 'port');
         this.port.ariaHasPopup = 'menu';
-        this.element = group('div', 'box', group('div', 'top', this.name, this.dots), group('div', 'top', this.kind, this.opener),
+        this.element = group('div', 'box', group('div', 'top', this.name, this.dots), group('div', 'top', this.kind, this.trait, this.opener),
             this.number, this.detail, this.port);
         this.element.role = 'group';
         /** @type {import('./shapes.js').Box | undefined} */
@@ -35,8 +36,9 @@ export class BoxView {
         this.element.ariaLabel = box.name;
         write(this.name, box.name);
         write(this.kind, box.kind === box.name ? '' : box.kind);
+        write(this.trait, box.trait);
         this.opener.hidden = !this.on.onOpen || box.role === 'users' || box.nodes < 2;
-        this.opener.ariaLabel = `Open ${box.name}: its nodes and messages`;
+        this.opener.ariaLabel = `Look inside ${box.name}: its nodes and messages`;
         this.port.hidden = !canConnect;
         this.port.ariaLabel = this.port.title = `Connect ${box.name} to another box`;
         this.showNodes([]);

@@ -32,6 +32,13 @@ function startWorker(program) {
 /** The reason why the calls of an ended engine fail. */
 export class Cancelled extends Error {}
 
+/** The reason why they fail after a run has not fitted into memory. */
+export class TooLarge extends Error {
+    constructor() {
+        super('This needs more memory than a page has. Lower the load or shorten the run, or save the scenario for “spacelike run”.');
+    }
+}
+
 export class Engine {
     /** @param {string} [program] */
     constructor(program) {
@@ -50,7 +57,7 @@ export class Engine {
 
     /** @param {any} news */
     hear(news) {
-        if (news.failed !== undefined) this.end(new Error(news.failed));
+        if (news.failed !== undefined) this.end(news.isTooLarge ? new TooLarge() : new Error(news.failed));
         else if (news.answers === undefined) this.onNews(news);
         else this.calls.get(news.answers)?.resolve(news.answer);
         this.calls.delete(news.answers);

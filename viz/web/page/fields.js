@@ -10,7 +10,7 @@ let lastId = 0;
 
 /** @param {Field} field @param {any} value */
 const shown = (field, value) => field.choices?.find(choice => choice.value === value)?.label
-    ?? (typeof value === 'boolean' ? value ? 'on' : 'off' : String(value ?? ''));
+    ?? (typeof value === 'boolean' ? value ? 'on' : 'off' : String(value ?? '') || (field.empty ?? 'empty'));
 
 /** Numbers go to the module as numbers, and all else as typed. @param {Field} field @param {string} typed */
 const valueOf = (field, typed) => ['count', 'number'].includes(field.type) && /^\s*-?\d+(\.\d+)?\s*$/.test(typed) ? Number(typed) : typed.trim();
@@ -29,7 +29,7 @@ function makeInput(field, set) {
         Object.assign(input, { type: 'checkbox', checked: field.value === true, onchange: () => set(input.checked) });
         return [input, input];
     }
-    Object.assign(input, { value: String(field.value ?? ''), autocomplete: 'off', spellcheck: false, onchange: () => set(valueOf(field, input.value)) });
+    Object.assign(input, { value: String(field.value ?? ''), placeholder: field.empty ?? '', autocomplete: 'off', spellcheck: false, onchange: () => set(valueOf(field, input.value)) });
     if (field.type !== 'count') return [input, input];
     /** @param {number} by @param {string} sign @param {string} word */
     const stepper = (by, sign, word) => keyed(`${field.setting} ${word}`, button(sign, () => {
@@ -65,7 +65,7 @@ export function fieldRow(field, set, was, problem) {
         row.classList.add('is-changed');
     }
     if (field.help) row.title = field.help;
-    row.append(control);
+    row.append(control, ...field.note ? [element('small', field.note, 'soft')] : []);
     markWrong(row, input, problem);
     return row;
 }

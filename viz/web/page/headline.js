@@ -31,6 +31,8 @@ export class Headline {
         this.sentence.ariaLive = 'polite';
         this.cause = element('p', '', 'cause soft');
         this.goals = element('div', undefined, 'goals');
+        this.span = element('span', '', 'span soft');
+        this.spans = { run: '', moment: '' };
         this.change = element('p', '', 'change');
         this.change.ariaLive = 'polite';
         place.classList.add('headline');
@@ -47,15 +49,23 @@ export class Headline {
     }
 
     /** @param {import('./shapes.js').Board} board @param {import('./menu.js').Action[]} newGoals */
-    show({ sentence: { lead, rest, tone, cause, can_follow: canFollow }, goals, change }, newGoals) {
+    show({ sentence: { lead, rest, tone, cause, span, can_follow: canFollow }, goals, change }, newGoals) {
         const { onFollow, onEdit } = this.handlers;
         const follow = onFollow && canFollow ? [' ', keyed('follow', button(tone === 'bad' ? 'Follow one of them' : 'Follow one request', onFollow, 'link'))] : [];
         const add = onEdit && newGoals.length > 0 ? [keyed('add', actionButton({ label: '+ Goal', menu: newGoals }, onEdit, 'quiet'))] : [];
         if (this.sentence.textContent !== lead + rest) refill(this.sentence, [element('span', lead, TONES[tone]), rest]);
         refill(this.cause, [cause ?? '', ...follow]);
-        refill(this.goals, [...goals.filter(goal => goal.is_wish).map(goal => this.goal(goal)), ...add]);
+        refill(this.goals, [...goals.filter(goal => goal.is_wish).map(goal => this.goal(goal)), ...add, this.span]);
+        this.spans.run = span;
+        this.showSpan(this.spans.moment);
         write(this.change, change?.words ?? '');
         this.change.className = `change ${tone === 'bad' && change?.tone === 'worse' ? '' : change?.tone ?? ''}`;
+    }
+
+    /** Says which times the figures cover. @param {string} [moment] that of the boxes */
+    showSpan(moment = '') {
+        this.spans.moment = moment;
+        write(this.span, `Measured ${this.spans.run}${moment ? `; boxes ${moment}` : ''}`);
     }
 
     /** @param {import('./shapes.js').Board['goals'][number]} goal */

@@ -3,7 +3,7 @@ import { button, element } from './dom.js';
 
 /**
  * @typedef {Record<string, any>} Edit A change of a scenario; sim/scenario/edit defines them.
- * @typedef {{label: string, edit?: Edit, menu?: Action[], run?: () => void}} Action `run` is for the page's own actions.
+ * @typedef {{label: string, help?: string, edit?: Edit, menu?: Action[], run?: () => void}} Action `run` is for the page's own actions.
  */
 
 const MARGIN = 8;
@@ -30,8 +30,8 @@ function moveFocus(menu, event) {
     items.at(to % items.length)?.focus();
 }
 
-/** @param {HTMLElement} anchor @param {string} title @param {Action[]} actions @param {(edit: Edit) => void} onEdit */
-export function showMenu(anchor, title, actions, onEdit) {
+/** @param {HTMLElement} anchor @param {string} title @param {Action[]} actions @param {(edit: Edit) => void} onEdit @param {string} [help] */
+export function showMenu(anchor, title, actions, onEdit, help) {
     closeOpen?.(false);
     const menu = element('div', undefined, 'menu'), heading = element('p', title);
     const onPress = (/** @type {Event} */ event) => { if (!menu.contains(/** @type {Node} */ (event.target))) close(false); };
@@ -46,12 +46,17 @@ export function showMenu(anchor, title, actions, onEdit) {
     menu.role = 'menu';
     menu.ariaLabel = title;
     heading.ariaHidden = 'true';
+    if (help) heading.append(element('small', help));
     menu.append(heading, ...actions.map(action => {
         const item = button(action.label, () => {
             close(true);
             perform(anchor, action, onEdit);
         }, action.menu ? 'has-menu' : '');
         item.role = 'menuitem';
+        if (action.help) {
+            Object.assign(item, { ariaLabel: action.label, ariaDescription: action.help });
+            item.append(element('small', action.help));
+        }
         if (action.menu) item.ariaHasPopup = 'menu';
         return item;
     }));
@@ -70,7 +75,7 @@ export function showMenu(anchor, title, actions, onEdit) {
 
 /** @param {HTMLElement} anchor @param {Action} action @param {(edit: Edit) => void} onEdit */
 export function perform(anchor, action, onEdit) {
-    if (action.menu) showMenu(anchor, action.label.replace(/^\+ /, ''), action.menu, onEdit);
+    if (action.menu) showMenu(anchor, action.label.replace(/^\+ /, ''), action.menu, onEdit, action.help);
     else if (action.edit) onEdit(action.edit);
     else action.run?.();
 }
@@ -79,6 +84,7 @@ export function perform(anchor, action, onEdit) {
 export function actionButton(action, onEdit, look) {
     const made = button(action.label, self => perform(self, action, onEdit), look);
     if (action.menu) made.ariaHasPopup = 'menu';
+    if (action.help) made.title = action.help;
     return made;
 }
 

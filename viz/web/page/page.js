@@ -101,6 +101,7 @@ class Page {
 
     /** @param {boolean} isForward */
     step(isForward) {
+        if (!isForward && this.session.undos.length === 0 && history.state?.hasBefore) return history.back();
         return isForward ? this.session.redo() : this.session.undo();
     }
 
@@ -116,7 +117,7 @@ class Page {
 
     showDesign() {
         const { undos, redos, outline, isHeld } = this.session;
-        $('undo').ariaDisabled = String(undos.length === 0);
+        $('undo').ariaDisabled = String(undos.length === 0 && !history.state?.hasBefore);
         $('redo').hidden = redos.length === 0;
         if (outline?.boxes.length === 0 && outline.problems.some(one => !one.is_warning) && $('editor').hidden) this.text.show(true);
         this.showRun();
@@ -171,11 +172,12 @@ class Page {
         await this.session.open({ path, text, sets, seed, places }, at);
     }
 
-    /** Opens another scenario. The browser's Back button returns to the design before it. @param {Link} link */
+    /** Opens another scenario. Undo, like the browser's Back button, returns to the design before it. @param {Link} link */
     async visit(link) {
         const text = link.text ?? (Object.hasOwn(files, link.path) ? files[link.path] : await this.session.desk.text('design_new'));
-        history.pushState(null, '', await writeLink({ ...link, text }));
+        history.pushState({ hasBefore: true }, '', await writeLink({ ...link, text }));
         await this.open({ ...link, text });
+        this.bench.status?.say('Undo brings back the design before.');
     }
 
     /** Keeps the user's changes in the address, so that a reload loses nothing. */
@@ -183,7 +185,7 @@ class Page {
         const { undos, redos, design } = this.session;
         if (undos.length + redos.length === 0 || this.practice?.link()) return;
         const address = await writeLink({ ...design, cells: this.bench.diagram.arrangement(), program: this.programming.forLink() });
-        if (design === this.session.design) history.replaceState(null, '', address);
+        if (design === this.session.design) history.replaceState(history.state, '', address);
     }
 
     /** A link that cannot be read opens the page's own scenario, with the reason above it. */
@@ -213,7 +215,7 @@ class Page {
     }
 
     async copyLink() {
-        history.replaceState(null, '', await writeLink(await this.link()));
+        history.replaceState(history.state, '', await writeLink(await this.link()));
         const isCopied = await navigator.clipboard?.writeText(location.href).then(() => true, () => false);
         write($('link'), isCopied ? 'Copied' : 'See address');
         if (!isCopied) this.bench.status?.say('The link is in the address bar.');

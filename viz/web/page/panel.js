@@ -50,6 +50,7 @@ export class Panel {
             this.unfolded.clear();
             this.place.scrollTop = 0;
         }
+        if (outline !== this.outline) this.followSteps(outline);
         Object.assign(this, { outline, subject });
         const box = outline.boxes.find(({ id }) => id === subject.box), goal = outline.goals.find(({ index }) => index === subject.goal);
         const arrow = outline.arrows.find(({ id }) => id === subject.arrow);
@@ -57,6 +58,22 @@ export class Panel {
         this.place.classList.toggle('has-subject', parts !== undefined);
         refill(this.place, parts ?? this.ofDesign(outline));
         this.showRun(this.board);
+    }
+
+    /**
+     * Steps and faults are known by their places. So if they have shifted, only the step that was edited stays unfolded.
+     * @param {Outline} outline
+     */
+    followSteps(outline) {
+        const steps = (/** @type {Outline | undefined} */ one) => one?.boxes.flatMap(box => box.handlers).flatMap(handler => handler.steps) ?? [];
+        const [before, now] = [steps(this.outline), steps(outline)];
+        const changed = now.filter(({ id, words }, index) => id !== before[index]?.id || JSON.stringify(words) !== JSON.stringify(before[index].words));
+        const isInPlace = before.length === now.length && (changed.length < 2 || outline.step === null) && now.every(({ id }, index) => id === before[index].id);
+        for (const key of outline.faults.length === this.outline?.faults.length ? [] : this.unfolded) if (key.startsWith('fault ')) this.unfolded.delete(key);
+        if (isInPlace && !outline.step) return;
+        for (const { id } of before) this.unfolded.delete(id);
+        for (const setting of this.firstValues.keys()) if (before.some(({ id }) => setting.includes(id))) this.firstValues.delete(setting);
+        if (outline.step) this.unfolded.add(outline.step);
     }
 
     /** Fills in what the steps took. The controls stay as they are. @param {import('./shapes.js').Board | undefined} board */
@@ -134,7 +151,7 @@ export class Panel {
     /** @param {import('./shapes.js').Box} box */
     ofBox({ id, name, kind, role, nodes, fields, handlers, actions, faults }) {
         const { onOpen, onFault } = this.handlers;
-        const opens = onOpen && role !== 'users' ? [{ label: 'Open', run: () => onOpen(id) }] : [];
+        const opens = onOpen && role !== 'users' ? [{ label: 'Look inside', help: 'Shows its nodes, and the messages between them', run: () => onOpen(id) }] : [];
         return [this.head(name, kind === name ? '' : kind), ...this.rows(fields, 'more'),
             ...handlers.map(handler => group('section', '',
                 ...this.foldable(`handler ${handler.id}`, [element('b', handler.title, 'words title'), element('span', handler.note, 'soft')], handler.fields, []),

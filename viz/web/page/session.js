@@ -5,7 +5,7 @@
  * change can end an older run, and the last complete run plays on until the next one is ready.
  */
 import { Clock } from './clock.js';
-import { Cancelled, Engine } from './engine.js';
+import { Cancelled, Engine, TooLarge } from './engine.js';
 import { isMenuOpen } from './menu.js';
 
 /**
@@ -26,7 +26,8 @@ import { isMenuOpen } from './menu.js';
  * @property {string} summary for the comparison with the next run
  * @property {string} printed what programs wrote to their standard error
  *
- * @typedef {{text?: string, said?: string, select?: string, error?: string, setting?: string}} Edited
+ * @typedef {{text?: string, said?: string, select?: string, step?: string | null, question?: string, answers?: import('./menu.js').Action[],
+ *     error?: string, setting?: string}} Edited
  * @typedef {{words: string, share?: number}} Work
  */
 
@@ -58,7 +59,8 @@ export class Session {
         this.desk = new Engine();
         /** @type {Engine | undefined} of the run or the search that is going on */
         this.busy = undefined;
-        this.hasPreview = false; /* the moment comes from the run that is going on */
+        /** @type {Edited & {before?: string}} the result of the last edit, and the text that it was given */
+        this.edited = {};
         this.asked = { at: NaN, time: 0, isOpen: false };
         /** @type {Promise<unknown>} */
         this.queue = Promise.resolve();
@@ -122,7 +124,20 @@ export class Session {
         return this.inTurn(async () => {
             /** @type {Edited} */
             const edited = await this.desk.call('design_edit', this.design.path, this.text, JSON.stringify(edit));
+            this.edited = { ...edited, before: this.text };
             if (edited.text !== undefined) await this.commit({ text: edited.text, sets: [], seed: '' }, at);
+            return edited;
+        });
+    }
+
+    /** Replaces the last edit by an answer to its question, so that one Undo takes back both. @param {import('./menu.js').Edit} edit @returns {Promise<Edited>} */
+    answer(edit) {
+        return this.inTurn(async () => {
+            const { text, before } = this.edited;
+            if (text !== this.text || before === undefined) return { error: 'The design has changed since that question.' };
+            const edited = await this.desk.call('design_edit', this.design.path, before, JSON.stringify(edit));
+            this.edited = { ...edited, before };
+            if (edited.text !== undefined) await this.show({ ...this.design, text: edited.text });
             return edited;
         });
     }
@@ -176,6 +191,7 @@ export class Session {
         const isRunning = this.busy !== undefined && this.outline !== undefined && isSameRun(design, this.design);
         const text = (await this.bake(design)).text ?? design.text;
         const outline = { ...NO_OUTLINE, ...await this.desk.call('design_outline', design.path, text) };
+        if (text === this.edited.text) outline.step = this.edited.step;
         Object.assign(this, { design, text, outline });
         this.tell('design');
         if (isRunning) return;
@@ -195,7 +211,6 @@ export class Session {
     stop() {
         this.busy?.end();
         this.busy = undefined;
-        this.hasPreview = false;
         this.asked.at = NaN;
         this.setWork(undefined);
     }
@@ -211,19 +226,22 @@ export class Session {
 
     /**
      * Does long work in a new engine, and reports its progress. Returns undefined if it was stopped or has failed.
-     * @template T @param {string} words @param {(engine: Engine) => Promise<T>} work
+     * An engine begins with little memory, because phones grant little. If that runs out, a wide one starts again.
+     * @template T @param {string} words @param {(engine: Engine) => Promise<T>} work @param {boolean} [isWide]
+     * @returns {Promise<T | undefined>}
      */
-    async withEngine(words, work) {
+    async withEngine(words, work, isWide = false) {
         this.stop();
         const engine = this.busy = new Engine(this.program), began = performance.now();
         engine.onNews = ({ progress, doing, preview }) => {
             if (progress !== undefined) this.setWork({ words: doing || words, share: progress });
-            if (!preview || performance.now() - began < PREVIEW_MS) return;
-            Object.assign(this, { moment: preview, hasPreview: true });
+            if (!preview || this.run || performance.now() - began < PREVIEW_MS) return;
+            this.moment = { ...preview, clock: '' }; /* the timeline has no such moment yet */
             this.tell('moment');
         };
         this.setWork({ words });
         try {
+            if (isWide) await engine.ask('widen');
             const result = await work(engine);
             if (this.busy !== engine) return undefined;
             engine.onNews = () => {};
@@ -231,6 +249,7 @@ export class Session {
             return result;
         } catch (error) {
             if (error instanceof Cancelled) return undefined;
+            if (error instanceof TooLarge && !isWide) return this.withEngine(words, work, true);
             this.stop();
             this.setWork(undefined, /** @type {Error} */ (error).message);
             return undefined;
@@ -306,11 +325,11 @@ export class Session {
     /** Asks for the clock's moment, a few times a second at most. */
     async askMoment() {
         const { run, asked, clock } = this;
-        if (!run || this.hasPreview || asked.isOpen || asked.at === clock.at || (clock.isPlaying && performance.now() - asked.time < MOMENT_MS && !Number.isNaN(asked.at))) return;
+        if (!run || asked.isOpen || asked.at === clock.at || (clock.isPlaying && performance.now() - asked.time < MOMENT_MS && !Number.isNaN(asked.at))) return;
         Object.assign(asked, { at: clock.at, time: performance.now(), isOpen: true });
         const moment = await run.engine.call('board_moment', clock.at).catch(() => undefined);
         asked.isOpen = false;
-        if (moment && run === this.run && !this.hasPreview) {
+        if (moment && run === this.run) {
             this.moment = moment;
             this.tell('moment');
         }

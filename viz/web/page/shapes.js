@@ -14,6 +14,8 @@
  * @property {any[]} [steps] the positions of a slider
  * @property {boolean} [is_more]
  * @property {string} [help]
+ * @property {string} [empty] what no value means
+ * @property {string} [note]
  *
  * @typedef {{id: string, depth: number, words: (string | {name: string})[], fields: Field[], actions: Action[]}} Step
  * @typedef {{id: string, title: string, note: string, steps: Step[], fields: Field[], actions: Action[]}} Handler
@@ -22,6 +24,7 @@
  * @property {string} id
  * @property {string} name
  * @property {string} kind
+ * @property {string} trait
  * @property {string} role
  * @property {number} nodes
  * @property {Field[]} fields
@@ -41,6 +44,7 @@
  * @property {Action[]} add_goal
  * @property {{index: number, words: string, fields: Field[], actions: Action[]}[]} faults
  * @property {Field[]} [fields]
+ * @property {string | null} [step] the one that the edit which led here is about; the session adds it
  * @property {Field | null} load
  * @property {Field | null} length
  *
@@ -49,7 +53,7 @@
  * @typedef {{words: string, tone: string, moved: {label: string, before: string, after: string, tone: string}[]}} Change
  *
  * @typedef {object} Board A run as a whole.
- * @property {{lead: string, rest: string, tone: string, cause: string, can_follow: boolean}} sentence
+ * @property {{lead: string, rest: string, tone: string, cause: string, span: string, can_follow: boolean}} sentence
  * @property {{index: number | null, words: string, state: string, reached: string, is_wish: boolean}[]} goals
  * @property {Change | null} change
  * @property {number} duration
@@ -67,6 +71,7 @@
  *
  * @typedef {object} Moment A run at one time.
  * @property {string} clock
+ * @property {string} span
  * @property {Record<string, {number: string, detail: string, tone: string, nodes: string[]}>} boxes
  * @property {Record<string, {rate: number, failing: number}>} arrows
  * @property {{box: string, title: string, words: string} | null} note

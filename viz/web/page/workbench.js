@@ -4,7 +4,7 @@ import { button, element, group, keyed, refill } from './dom.js';
 import { Following } from './following.js';
 import { Headline } from './headline.js';
 import { LoadSlider } from './load.js';
-import { actionButton } from './menu.js';
+import { actionButton, showMenu } from './menu.js';
 import { Panel } from './panel.js';
 import { Status } from './status.js';
 import { Timeline } from './timeline.js';
@@ -121,6 +121,7 @@ export class Workbench {
         this.diagram.showMoment(moment);
         this.timeline?.showMoment(moment?.clock ?? '');
         this.panel?.showClock(moment?.clock ?? '');
+        this.headline?.showSpan(moment?.span);
     }
 
     /** @param {import('./panel.js').Subject} subject @param {boolean} [isFocused] the focus moves into the panel */
@@ -158,7 +159,14 @@ export class Workbench {
 
     /** @param {Edit} edit @param {number} [at] */
     async edit(edit, at) {
-        const { said, select, error } = await this.session.edit(edit, at);
+        const arrows = new Set(this.diagram.arrows.keys()), edited = await this.session.edit(edit, at);
+        this.showEdited(edited);
+        const anchor = [...this.diagram.arrows].find(([id, { arrow }]) => !arrows.has(id) && arrow?.from === edit.from)?.[1].plus;
+        if (anchor && edited.question) showMenu(anchor, edited.question, edited.answers ?? [], async answer => this.showEdited(await this.session.answer(answer)));
+    }
+
+    /** @param {import('./session.js').Edited} edited */
+    showEdited({ said, select, error }) {
         this.status?.say(error ?? said ?? '', error !== undefined);
         if (select && !isPhone()) this.choose(select === this.subject.box ? this.subject : { box: select });
         else if (this.subject.box === undefined) this.diagram.boxes.get(select ?? '')?.element.scrollIntoView({ block: 'nearest' });
