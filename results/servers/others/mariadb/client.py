@@ -1,5 +1,6 @@
-"""Serializable transactions on lists in MariaDB, through PyMySQL."""
+"""Transactions on lists in MariaDB, through PyMySQL. The argument is the isolation level."""
 
+import sys
 from typing import Any, List
 
 import pymysql
@@ -11,7 +12,7 @@ APPEND = "insert into lists values (%s, %s) on duplicate key update elements = c
 
 def connect() -> Any:
     return pymysql.connect(host=hosts("db")[0], user="test", database="test", connect_timeout=1, read_timeout=2,
-                           init_command="set session transaction isolation level serializable")
+                           init_command="set session transaction isolation level " + sys.argv[1])
 
 
 def txn(txn: List[List[Any]]) -> Reply:
