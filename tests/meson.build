@@ -562,7 +562,7 @@ endforeach
 test('models-program_mistakes', find_program('models/program_mistakes'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
 test('models-program_limits', find_program('models/program_limits'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
 test('models-program_verdicts', find_program('models/program_verdicts'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
-foreach name : ['network', 'sockets', 'disk']
+foreach name : ['network', 'sockets', 'disk', 'calls']
   test('models-server_' + name, find_program('models/server_' + name), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
 endforeach
 test('models-server_application', find_program('models/server_application'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)

@@ -96,7 +96,7 @@ void order_try(struct program_state *state) {
     if (may_start(node)) {
         application_member(node)->is_waiting = false;
         program_start(state);
-    } else if (application_is_in_overtime(node)) { /* nothing tells us of the end of a fault */
+    } else if (application_is_in_overtime(application_cluster(node))) { /* nothing tells us of the end of a fault */
         node_arm(node, PROGRAM_WAKE, APPLICATION_RETRY);
     }
 }
@@ -145,6 +145,7 @@ void order_notice_start(struct program_state *state) {
         application_member(state->node)->test = TEST_RUNS;
         return;
     }
+    application_note_start(state->node);
     if (!has_condition(state->node)) {
         application_set_ready(state->node);
         return;
@@ -195,12 +196,16 @@ static void start_again(struct program_state *state, const char *reason) {
 bool order_takes_end(struct program_state *state, bool has_succeeded, const char *reason) {
     struct node *node = state->node;
     const bool has_started = life_process(node_lasting(node)[LIFE]) != NULL;
-    if (program_role(node) == PROGRAM_TEST && has_started) {
+    if (program_role(node) == PROGRAM_TEST) {
         application_end_test(node, has_succeeded ? NULL : reason);
+        if (!has_started && !application_member(node)->has_verdict) {
+            return false;
+        }
         if (has_succeeded || !is_test(node, WHEN_START) || !application_member(node)->has_verdict) {
             application_set_ready(node);
         }
     } else if (order_settings(node)->restarts && has_started) {
+        application_note_exit(node, has_succeeded ? NULL : reason);
         start_again(state, reason);
     } else {
         return false;

@@ -46,6 +46,7 @@ static void begin_life(struct node *node) {
                                 .environment = command != NULL ? command->variables : NULL,
                                 .more_variables = order_settings(node)->env,
                                 .prepare = order_settings(node)->prepare,
+                                .has_races = params->races,
                                 .seed = node_system_id(node),
                                 .memory_bytes = (uint64_t)params->memory,
                                 .seconds = (uint32_t)params->seconds};
@@ -223,6 +224,7 @@ void program_follow(struct program_state *state) {
     struct process *process = life_process(life_of(state));
     const char *line;
     size_t length;
+    server_count_calls(state);
     while (process != NULL && !state->has_ended && (line = process_read(process, &length)) != NULL) {
         node_fold(state->node, hash_of(line, length));
         twins_compare(state->name, life_of(state), line, length, process);
@@ -258,6 +260,7 @@ void program_give(struct program_state *state, const char *line, size_t length) 
     struct node *node = state->node;
     if (!state->has_ended) {
         server_notice_disk(state);
+        server_watch_calls(state);
         set_moment(state,
                    life_go_on(life_of(state), moment_of(state), line, length, node_monotonic(node), node_wall(node)));
         program_follow(state);
@@ -277,6 +280,7 @@ void program_start(struct program_state *state) {
     state->has_ended = false;
     state->stage = STAGE_INIT;
     order_notice_start(state);
+    server_watch_calls(state);
     set_moment(state, life_start(life_of(state), moment_of(state), node_monotonic(node), node_wall(node)));
     if (life_process(life_of(state)) != NULL && !process_gets_own_files(life_process(life_of(state)))) {
         program_note(
@@ -408,6 +412,9 @@ static const struct parameter parameters[] = {
     SPACELIKE_PARAM_FLAG(
         struct program_params, verdict, "true",
         "Whether the exit status of a test counts; false suits a load generator that expects no faults."),
+    SPACELIKE_PARAM_FLAG(struct program_params, races, "false",
+                         "At each system call, the seed chooses which thread or process runs next, and may hold one "
+                         "back for up to 0.1 s."),
     SPACELIKE_PARAM_CHOICE(struct program_params, sets, "add", set_choices, set_meanings,
                            "Messages with which clients put elements into a set and read it."),
     SPACELIKE_PARAM_CHOICE(struct program_params, topology, "grid", topologies, topology_meanings,

@@ -25,6 +25,7 @@ struct program_params {
     int32_t role; /* enum program_role */
     int32_t when; /* enum program_when */
     bool verdict;
+    bool races;
     int32_t sets;     /* enum program_sets */
     int32_t topology; /* enum program_topology */
     int32_t survives; /* enum program_survives */
@@ -112,7 +113,7 @@ struct program_state {
     sim_time count_began;               /* start of the second for which `sent` counts messages */
     int64_t sent;                       /* messages sent to nodes and services */
     disk_ticket synced;                 /* a server's last sync that the disk has acknowledged */
-    bool is_disk_full;                  /* as the server's volume was last told */
+    bool is_disk_full, is_disk_failing; /* as the server's volume was last told */
     bool is_stopping;                   /* a server has been sent SIGTERM, so it may exit */
     bool has_unseen_packets;            /* they have arrived while the program was paused */
     sim_time started_at, restart_delay; /* of its last start; and before that, if it had exited */
@@ -129,9 +130,11 @@ enum program_role program_role(const struct node *node);
 bool server_is_alone(const struct node *node); /* a server or a test: it has a disk, and speaks no Maelstrom */
 void server_attach(struct node *node);         /* for a program of any role */
 void server_describe(struct node *node, struct host *host);
-/* These three do nothing for a node without sockets. */
+/* These five do nothing for a node without sockets. */
 void server_boot(struct program_state *state);        /* call it before the program starts */
 void server_notice_disk(struct program_state *state); /* call it before the program runs */
+void server_watch_calls(struct program_state *state); /* call it last before the program starts or runs */
+void server_count_calls(struct program_state *state); /* call it first after the program has run */
 void server_follow(struct program_state *state);      /* call it after the program has run */
 void server_receive(struct program_state *state, const struct message *message);
 bool server_stop(struct node *node, void *memory);

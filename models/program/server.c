@@ -68,11 +68,12 @@ static void compare_packet(const struct program_state *state, const struct wire 
     text_free(&line);
 }
 
-/* `state`: NULL if the process is killed. */
-static void forward_packets(struct node *node, const struct program_state *state) {
+/* `state`: NULL if the process is killed. False: there were none. */
+static bool forward_packets(struct node *node, const struct program_state *state) {
     struct process *process = life_process(life_of(node));
     const struct wire *wire;
     struct text bytes = {0};
+    bool is_any = false;
     while (process != NULL && (wire = process_next_packet(process)) != NULL) {
         life_hide_folder(life_of(node), (const char *)(wire + 1), wire->length, &bytes);
         node_fold(node, hash_add(hash_bytes(wire, sizeof *wire), hash_bytes(bytes.bytes, bytes.length)));
@@ -80,8 +81,10 @@ static void forward_packets(struct node *node, const struct program_state *state
             compare_packet(state, wire, &bytes);
         }
         send_packet(node, wire);
+        is_any = true;
     }
     text_free(&bytes);
+    return is_any;
 }
 
 /* The machine looks after the sockets of a process that is paused or killed. */
@@ -94,6 +97,16 @@ static void follow_machine(struct node *node, const struct program_state *state)
 static void kill_process(struct node *node) {
     tell_life(node, (struct machine_event){.kind = MACHINE_KILL});
     follow_machine(node, NULL);
+}
+
+/* False: it has no such connection. */
+static bool reset_connection(struct node *node, uint64_t key, bool is_last_used) {
+    tell_life(node, (struct machine_event){.kind = MACHINE_RESET, .seed = key, .is_last_used = is_last_used});
+    if (!forward_packets(node, NULL)) {
+        return false;
+    }
+    node_arm(node, PROGRAM_WAKE, 1);
+    return true;
 }
 
 static void hand_over(struct node *node, const struct message *message, bool is_paused) {
@@ -123,7 +136,14 @@ static void receive_killed(struct node *node, const struct message *message) {
 /* ---- The disk ---- */
 
 static struct disk_state disk_of(const struct node *node, disk_ticket done) {
-    return (struct disk_state){done, outside_durable(node), outside_is_disk_full(node)};
+    return (struct disk_state){done, outside_durable(node), outside_is_disk_full(node), outside_is_disk_failing(node)};
+}
+
+static void tell_disk(struct program_state *state) {
+    const struct disk_state disk = disk_of(state->node, state->synced);
+    state->is_disk_full = disk.is_full;
+    state->is_disk_failing = disk.is_failing;
+    tell_life(state->node, (struct machine_event){.kind = MACHINE_DISK, .disk = disk});
 }
 
 /* Each sync is one write of the simulated disk, so the sync's number is the write's ticket. */
@@ -138,9 +158,11 @@ static void forward_syncs(struct node *node) {
 
 void server_notice_disk(struct program_state *state) {
     struct node *node = state->node;
-    if (server_is_alone(node) && life_of(node) != NULL && outside_is_disk_full(node) != state->is_disk_full) {
-        state->is_disk_full = !state->is_disk_full;
-        tell_life(node, (struct machine_event){.kind = MACHINE_DISK, .disk = disk_of(node, state->synced)});
+    if (!server_is_alone(node) || life_of(node) == NULL) {
+        return;
+    }
+    if (outside_is_disk_full(node) != state->is_disk_full || outside_is_disk_failing(node) != state->is_disk_failing) {
+        tell_disk(state);
     }
 }
 
@@ -150,8 +172,7 @@ void server_disk_done(struct node *node, void *memory, disk_ticket ticket, bool 
     (void)has_failed;
     state->node = node;
     state->synced = ticket;
-    state->is_disk_full = outside_is_disk_full(node);
-    tell_life(node, (struct machine_event){.kind = MACHINE_DISK, .disk = disk_of(node, ticket)});
+    tell_disk(state);
     program_give(state, NULL, 0);
 }
 
@@ -163,6 +184,9 @@ static bool harm(struct node *node, enum outside_harm kind, uint64_t key, uint32
                                              [OUTSIDE_UNREADABLE] = VOLUME_CORRUPT};
     if (!has_network(node) || life_of(node) == NULL) {
         return false;
+    }
+    if (kind == OUTSIDE_RESET || kind == OUTSIDE_RESET_LAST) {
+        return reset_connection(node, key, kind == OUTSIDE_RESET_LAST);
     }
     if (kind == OUTSIDE_UNREADABLE && program_role(node) == PROGRAM_SERVER) {
         program_note(
@@ -233,6 +257,20 @@ static void forward_log(struct program_state *state) {
 
 /* ---- Events ---- */
 
+void server_watch_calls(struct program_state *state) {
+    struct machine_event event = {.kind = MACHINE_WATCH};
+    if (has_network(state->node) && outside_awaited_calls(state->node, &event.halts)) {
+        tell_life(state->node, event);
+    }
+}
+
+void server_count_calls(struct program_state *state) {
+    if (has_network(state->node)) {
+        const struct call_counts calls = life_take_calls(life_of(state->node));
+        outside_add_calls(state->node, &calls);
+    }
+}
+
 /* False: the program has ended. */
 static bool deliver(struct program_state *state, const struct message *message, bool is_paused) {
     if (state->has_ended) {
@@ -240,6 +278,7 @@ static bool deliver(struct program_state *state, const struct message *message, 
         return false;
     }
     server_notice_disk(state);
+    server_watch_calls(state);
     hand_over(state->node, message, is_paused);
     return true;
 }
@@ -294,8 +333,7 @@ void server_boot(struct program_state *state) {
     struct node *node = state->node;
     if (server_is_alone(node) && node_lasting(node)[MOMENT] != NULL) {
         state->synced = node_disk_last(node);
-        state->is_disk_full = outside_is_disk_full(node);
-        tell_life(node, (struct machine_event){.kind = MACHINE_DISK, .disk = disk_of(node, state->synced)});
+        tell_disk(state);
     }
 }
 

@@ -19,6 +19,12 @@ static void judge_readiness(const struct check_question *question, node_id id, s
         verdict_add(result, "the program on %s is not ready%s: %s", cluster_name(cluster, id),
                     member.has_been_ready ? " again" : "", member.lack);
     }
+    if (result->verdict == VERDICT_HOLDS && question->is_whole && application_always_fails(cluster, id)) {
+        verdict_violate(result, VIOLATION_EXIT, now_of(question));
+        verdict_name_node(result, id, now_of(question));
+        verdict_add(result, "the program on %s fails after every start: it %s", cluster_name(cluster, id),
+                    member.report);
+    }
 }
 
 bool programs_judge_exits(const struct check_question *question, struct check_result *result) {

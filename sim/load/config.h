@@ -106,6 +106,7 @@ struct workload_config {
     uint32_t least_parts;        /* minimum parts of a transaction without messages */
     bool has_distinct_keys;      /* no key occurs twice in a transaction */
     bool has_lasting_keys;       /* keys are not replaced after a number of changes */
+    uint32_t writes_per_key;     /* that number; 0: the usual one of the kind */
     int32_t compare;             /* enum compared_by */
     sim_time lifetime;           /* lifetime of a written value; 0: unlimited */
     bool read_modify_write;      /* YCSB F: a write is a read, then a cas of what was read */

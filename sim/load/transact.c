@@ -47,8 +47,9 @@ static uint64_t key_at(const struct workload_config *workload, struct workload_s
         return place;
     }
     uint32_t *changes = &state->changes[has_lists ? place : 0];
-    uint64_t key =
-        place + *changes / (has_lists ? MOST_APPENDS : MOST_WRITES * workload->keys.count) * workload->keys.count;
+    const uint64_t usual = has_lists ? MOST_APPENDS : MOST_WRITES;
+    const uint64_t most = workload->writes_per_key != 0 ? workload->writes_per_key : usual;
+    uint64_t key = place + *changes / (has_lists ? most : most * workload->keys.count) * workload->keys.count;
     *changes += is_change;
     return key;
 }

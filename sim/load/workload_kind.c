@@ -13,7 +13,8 @@
 
 static const char *const key_fields[] = {"compare", "lifetime", NULL};
 static const char *const staleness_fields[] = {"after", NULL};
-static const char *const transaction_fields[] = {"parts", "least_parts", "distinct_keys", "lasting_keys", NULL};
+static const char *const transaction_fields[] = {"parts",        "least_parts",    "distinct_keys",
+                                                 "lasting_keys", "writes_per_key", NULL};
 static const char *const message_fields[] = {"parts", "topic",       "consumers", "groups",  "group",         "batch",
                                              "work",  "acknowledge", "lives",     "absence", "outcome_topic", NULL};
 static const char *const feed_fields[] = {"posters", "page", "audited", "settles", NULL};

@@ -37,6 +37,10 @@ struct member application_peer(const struct node *peer) {
     return application_member_of(peer->cluster, peer->id);
 }
 
+const struct cluster *application_cluster(const struct node *node) {
+    return node->cluster;
+}
+
 static void wake_waiting(struct cluster *cluster) {
     for (node_id id = 0; id < cluster->node_count; id++) {
         if (application_member_of(cluster, id).is_waiting && cluster->nodes[id].is_up) {
@@ -64,6 +68,43 @@ void application_end_test(struct node *node, const char *report) {
     member->report = report != NULL ? arena_text(node->cluster->arena, report) : NULL;
 }
 
+/* ---- Programs that start again ---- */
+
+enum { FIRST_STARTS = 3 };
+
+static bool is_steady(const struct member *member, sim_time now) {
+    const bool has_run_longer =
+        member->is_running && now - member->started_at > 2 * member->longest_failed + SIM_SECOND;
+    return member->is_steady || (member->failed_starts >= FIRST_STARTS && has_run_longer);
+}
+
+void application_note_start(struct node *node) {
+    struct member *member = application_member(node);
+    member->is_steady = is_steady(member, outside_now(node));
+    member->is_running = true;
+    member->started_at = outside_now(node);
+}
+
+void application_note_exit(struct node *node, const char *report) {
+    struct member *member = application_member(node);
+    const sim_time length = outside_now(node) - member->started_at;
+    member->is_steady = is_steady(member, outside_now(node)) || report == NULL;
+    member->is_running = false;
+    if (member->is_steady || member->failed_starts == FIRST_STARTS || node->cluster->occurrence_count > 0) {
+        return;
+    }
+    member->failed_starts++;
+    member->report = arena_text(node->cluster->arena, report);
+    if (length > member->longest_failed) {
+        member->longest_failed = length;
+    }
+}
+
+bool application_always_fails(const struct cluster *cluster, node_id id) {
+    const struct member member = application_member_of(cluster, id);
+    return member.failed_starts == FIRST_STARTS && !is_steady(&member, world_now(cluster->world));
+}
+
 /* ---- The phases of a run ---- */
 
 bool application_is_starting(const struct cluster *cluster) {
@@ -76,12 +117,8 @@ bool application_is_starting(const struct cluster *cluster) {
     return false;
 }
 
-bool application_stops_faults(const struct cluster *cluster) {
+bool application_is_in_overtime(const struct cluster *cluster) {
     return cluster->application != NULL && cluster->application->is_in_overtime;
-}
-
-bool application_is_in_overtime(const struct node *node) {
-    return application_stops_faults(node->cluster);
 }
 
 bool application_is_healed(const struct node *node) {
@@ -96,7 +133,7 @@ bool application_is_healed(const struct node *node) {
             return false;
         }
     }
-    return application_is_in_overtime(node);
+    return application_is_in_overtime(cluster);
 }
 
 void application_begin_overtime(struct cluster *cluster) {
@@ -117,7 +154,7 @@ bool application_needs_time(const struct cluster *cluster) {
 }
 
 bool application_lacked_time(const struct cluster *cluster) {
-    return application_stops_faults(cluster) && application_needs_time(cluster) && !world_is_stopped(cluster->world);
+    return application_is_in_overtime(cluster) && application_needs_time(cluster) && !world_is_stopped(cluster->world);
 }
 
 /* ---- Assertions ---- */

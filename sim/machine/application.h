@@ -21,7 +21,12 @@ struct member {
     enum test_state test;      /* faults spare all tests */
     bool has_verdict, is_load; /* a test that is the load runs during the faults */
     sim_time ended_at;
-    const char *report; /* of a test that has failed; further lines are its last words */
+    const char *report; /* of a test or a start that has failed; further lines are its last words */
+    /* For a program that starts again after an exit. It is steady once it has succeeded, or has run clearly longer than
+     * in its first failed starts. */
+    uint32_t failed_starts;
+    sim_time started_at, longest_failed;
+    bool is_running, is_steady;
 };
 
 /* ---- For the model ---- */
@@ -31,18 +36,22 @@ struct member application_peer(const struct node *peer);
 void application_set_lack(struct node *node, const char *lack);   /* NULL: the node has ended for good */
 void application_set_ready(struct node *node);                    /* wakes those that wait */
 void application_end_test(struct node *node, const char *report); /* NULL: it has passed */
+void application_note_start(struct node *node);
+void application_note_exit(struct node *node, const char *report); /* it will start again; NULL: it has succeeded */
 /* Whether the duration is over, no fault will end any more, and all programs that run are ready. */
 bool application_is_healed(const struct node *node);
-bool application_is_in_overtime(const struct node *node);
+const struct cluster *application_cluster(const struct node *node);
 
 /* ---- For the others ---- */
 
 struct member application_member_of(const struct cluster *cluster, node_id id);
+/* Whether its first starts have failed before any fault, and it has never got further. */
+bool application_always_fails(const struct cluster *cluster, node_id id);
 bool application_is_starting(const struct cluster *cluster);
 void application_begin_overtime(struct cluster *cluster);
-bool application_stops_faults(const struct cluster *cluster); /* none begins in the overtime */
-bool application_needs_time(const struct cluster *cluster);   /* for a test that runs, or may still begin */
-bool application_lacked_time(const struct cluster *cluster);  /* it still does, after its overtime has begun */
+bool application_is_in_overtime(const struct cluster *cluster); /* no fault begins then */
+bool application_needs_time(const struct cluster *cluster);     /* for a test that runs, or may still begin */
+bool application_lacked_time(const struct cluster *cluster);    /* it still does, after its overtime has begun */
 
 /* ---- Assertions ---- */
 

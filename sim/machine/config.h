@@ -4,6 +4,7 @@
 #ifndef SIM_MACHINE_CONFIG_H
 #define SIM_MACHINE_CONFIG_H
 
+#include "sim/base/call_point.h"
 #include "sim/base/dist.h"
 #include "sim/machine/fault_kind.h"
 #include "sim/spacelike.h"
@@ -120,7 +121,7 @@ enum selector_kind {
     SELECT_MAJORITY,  /* the smallest possible majority of a system's nodes, chosen at random */
     SELECT_RANDOM,    /* `index` distinct random nodes */
     SELECT_ALL,       /* every node */
-    SELECT_SENDER,    /* of the message that the fault has waited for */
+    SELECT_SENDER,    /* of the message that the fault has waited for; or the node that has made its call */
     SELECT_RECEIVER
 };
 
@@ -176,11 +177,15 @@ struct selector_group {
 
 enum fault_schedule { FAULT_ONCE, FAULT_EVERY, FAULT_RANDOM };
 
-/* An occurrence that is due waits until a message of this type arrives anywhere. */
+/* An occurrence that is due waits until a message of this type arrives anywhere, or for a program's system call. */
 struct fault_trigger {
     const char *message; /* NULL: the fault waits for no message */
     sim_time within;     /* the occurrence is dropped if it has waited longer; 0: never */
     sim_time delay;      /* from the arrival to the start */
+    bool is_call;
+    int32_t call, side;       /* enum call_kind, and enum call_side */
+    uint32_t number;          /* among such calls since the occurrence was due, from 1 */
+    struct selector_group of; /* the nodes whose calls count; without members: all */
 };
 
 struct fault_config {
@@ -223,11 +228,14 @@ struct fault_config {
     double probability;            /* drop-messages */
     const char *timer;             /* fire-timer: its name; NULL: all */
     struct dist after;             /* fire-timer */
+    bool is_last_used;             /* reset-connection */
 };
 
 /* Describes the fault for stories: "crashes {}". Each form of partition has its own text; other kinds have the text
  * in their row. */
 const char *fault_story(const struct fault_config *fault);
+
+extern const char *const fault_call_names[CALL_KIND_COUNT + 1], *const fault_side_names[CALL_SIDE_COUNT + 1];
 
 bool fault_is_random(const struct fault_config *fault); /* whether any of the fault's times is random */
 

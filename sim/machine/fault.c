@@ -209,29 +209,41 @@ static void begin_aimed(struct cluster *cluster, uint32_t fault, node_id node) {
     begin_occurrence(cluster, active, number, NODE_NONE);
 }
 
-/* ---- Faults that wait for a message ---- */
+/* ---- Faults that wait for a message or a system call ---- */
+
+bool fault_gives_up(struct cluster *cluster, uint32_t fault) {
+    struct fault_state *state = &cluster->fault_states[fault];
+    const sim_time within = cluster->config->faults[fault].on.within;
+    assert(state->is_waiting);
+    if (within == 0 || world_now(cluster->world) - state->due <= within) {
+        return false;
+    }
+    state->is_waiting = false;
+    cluster->waiting_faults--;
+    return true;
+}
+
+void fault_trigger(struct cluster *cluster, uint32_t fault, node_id from, node_id to) {
+    struct fault_state *state = &cluster->fault_states[fault];
+    assert(state->is_waiting && !state->is_triggered);
+    state->is_waiting = false;
+    cluster->waiting_faults--;
+    state->is_triggered = true;
+    state->ends[0] = from;
+    state->ends[1] = to;
+    world_schedule(cluster->world, time_add(world_now(cluster->world), cluster->config->faults[fault].on.delay),
+                   (struct event){.kind = EVENT_FAULT_START, .flags = IS_TRIGGERED, .node = NODE_NONE, .word = fault});
+}
 
 void faults_see_arrival(struct cluster *cluster, const struct packet *packet, node_id to) {
-    sim_time now = world_now(cluster->world);
     for (uint32_t i = 0; i < cluster->config->fault_count; i++) {
-        struct fault_state *state = &cluster->fault_states[i];
-        const struct fault_trigger *on = &cluster->config->faults[i].on;
-        if (!state->is_waiting || on->message == NULL || state->is_triggered) {
+        const struct fault_state *state = &cluster->fault_states[i];
+        const char *awaited = cluster->config->faults[i].on.message;
+        if (!state->is_waiting || awaited == NULL || state->is_triggered || fault_gives_up(cluster, i)) {
             continue;
         }
-        bool is_over = on->within > 0 && now - state->due > on->within;
-        if (!is_over && strcmp(on->message, cluster->type_names[packet->type]) != 0) {
-            continue;
-        }
-        state->is_waiting = false;
-        cluster->waiting_faults--;
-        if (!is_over) {
-            state->is_triggered = true;
-            state->ends[0] = packet->from;
-            state->ends[1] = to;
-            world_schedule(
-                cluster->world, time_add(now, on->delay),
-                (struct event){.kind = EVENT_FAULT_START, .flags = IS_TRIGGERED, .node = NODE_NONE, .word = i});
+        if (strcmp(awaited, cluster->type_names[packet->type]) == 0) {
+            fault_trigger(cluster, i, packet->from, to);
         }
     }
 }
@@ -249,7 +261,7 @@ static void begin_triggered(struct cluster *cluster, uint32_t fault) {
 /* If an event is due at the instant a fault begins, the event happens first. For example, a node that sends a request
  * every second and is paused at exactly 3 s has already sent its request for 3 s. */
 void fault_begin(struct cluster *cluster, const struct event *event) {
-    if (application_stops_faults(cluster)) {
+    if (application_is_in_overtime(cluster)) {
         return;
     }
     if (application_is_starting(cluster)) {
@@ -281,8 +293,9 @@ void fault_begin(struct cluster *cluster, const struct event *event) {
     if (config->schedule != FAULT_RANDOM || state->active < most) {
         if (config->after_steps != NULL) {
             start_waiting(cluster, state);
-        } else if (config->on.message != NULL) {
+        } else if (config->on.message != NULL || config->on.is_call) {
             start_waiting(cluster, state);
+            state->calls_left = config->on.number;
             state->due = world_now(cluster->world); /* each occurrence has the whole of `within` */
         } else {
             begin(cluster, fault, number);

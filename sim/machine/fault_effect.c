@@ -256,7 +256,24 @@ void effect_end_full_disk(struct cluster *cluster, const struct active_fault *ac
     disk_end_full(cluster_node(cluster, id));
 }
 
+bool effect_disk_error(struct cluster *cluster, const struct active_fault *active, node_id id) {
+    (void)active;
+    disk_of(cluster_node(cluster, id))->errors++;
+    return false; /* the calls that fail are counted instead */
+}
+
+void effect_end_disk_error(struct cluster *cluster, const struct active_fault *active, node_id id) {
+    (void)active;
+    cluster_node(cluster, id)->disk->errors--;
+}
+
 /* ---- Links ---- */
+
+bool effect_reset_connection(struct cluster *cluster, const struct active_fault *active, node_id id) {
+    struct node *node = cluster_node(cluster, id);
+    return node->is_up && outside_tell_harm(node, active->config->is_last_used ? OUTSIDE_RESET_LAST : OUTSIDE_RESET,
+                                            active->draw_key, 0);
+}
 
 bool partition_stops(struct cluster *cluster, struct active_fault *active, const struct packet *packet, node_id to,
                      bool at_send) {

@@ -9,12 +9,12 @@ typedef bool effect_begin(struct cluster *cluster, const struct active_fault *ac
 typedef void effect_end(struct cluster *cluster, const struct active_fault *active, node_id id);
 
 effect_begin effect_crash, effect_kill, effect_refuse, effect_lose_disk, effect_replace, effect_tear_write,
-    effect_restart, effect_pause, effect_stop;
+    effect_restart, effect_pause, effect_stop, effect_reset_connection;
 effect_end effect_end_crash, effect_end_refuse, effect_end_pause, effect_end_stop;
 effect_begin effect_slow_node, effect_slow_disk, effect_drift, effect_jump, effect_fire_timer;
 effect_end effect_end_slow_node, effect_end_slow_disk, effect_end_drift;
-effect_begin effect_corrupt_disk, effect_stall_disk, effect_lie, effect_full_disk;
-effect_end effect_end_stall_disk, effect_end_lie, effect_end_full_disk;
+effect_begin effect_corrupt_disk, effect_stall_disk, effect_lie, effect_full_disk, effect_disk_error;
+effect_end effect_end_stall_disk, effect_end_lie, effect_end_full_disk, effect_end_disk_error;
 
 /* Whether a fault other than `without` keeps the node down. With `is_dark`, the fault must also keep the node's machine
  * without power. */

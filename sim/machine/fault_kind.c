@@ -124,6 +124,15 @@ static const struct fault_argument stop_arguments[] = {
                 "requests. It is part of the grace"},
     {.name = NULL}};
 
+static const struct fault_argument reset_arguments[] = {
+    OF,
+    {.name = "last_used",
+     .type = ARGUMENT_FLAG,
+     AT(is_last_used),
+     .preset = "false",
+     .meaning = "true: the connection on which the node has last sent; false: a random one"},
+    {.name = NULL}};
+
 /* ---- Kinds ---- */
 
 const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
@@ -393,7 +402,41 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                             .milder_than = "crash",
                             .begin = effect_stop,
                             .end = effect_end_stop},
+    [FAULT_RESET_CONNECTION] =
+        {.name = "reset-connection",
+         .event = "{} {loses|lose} a connection",
+         .meaning = "For real servers and their clients: resets one TCP connection of each node, at both ends",
+         .acts_on = FAULT_ON_NODES,
+         .span = FAULT_INSTANT,
+         .arguments = reset_arguments,
+         .expected = "a target, or an object with \"of\" and \"last_used\"",
+         .may_be_bare = true,
+         .story = "resets a connection of {}",
+         .is_never_hunted = true,
+         .needs_programs = true,
+         .begin = effect_reset_connection},
+    [FAULT_DISK_ERROR] =
+        {.name = "disk-error",
+         .event = "the {disk|disks} of {} {fails|fail}",
+         .meaning =
+             "For real servers: makes writes and syncs fail with EIO. No later sync makes up for one that has failed",
+         .acts_on = FAULT_ON_DISKS,
+         .story = "makes the disk of {} report errors",
+         .harm = HARM_DISK | HARM_UNTIL_RESTART,
+         .write = "write or sync failed",
+         .writes = "writes or syncs failed",
+         .is_never_hunted = true,
+         .needs_programs = true,
+         .begin = effect_disk_error,
+         .end = effect_end_disk_error},
 };
+
+const char *const fault_call_names[] = {[CALL_SYNC] = "sync",
+                                        [CALL_RENAME] = "rename",
+                                        [CALL_SEND] = "send",
+                                        [CALL_WRITE] = "write",
+                                        [CALL_KIND_COUNT] = NULL};
+const char *const fault_side_names[] = {[CALL_BEFORE] = "before", [CALL_AFTER] = "after", [CALL_SIDE_COUNT] = NULL};
 
 uint32_t fault_hunted_count(void) {
     uint32_t count = 0;

@@ -38,6 +38,8 @@ enum fault_kind { /* in the order in which hunts draw them and the schema lists 
                   FAULT_REPLACE,
                   FAULT_FIRE_TIMER,
                   FAULT_STOP_PROCESS,
+                  FAULT_RESET_CONNECTION,
+                  FAULT_DISK_ERROR,
                   FAULT_KIND_COUNT
 };
 
@@ -124,7 +126,8 @@ struct fault_description {
     /* Maximum number of faults of this kind that a hunt draws at once. If it is above 0, hunts nearly always draw at
      * least one; 0 means at most one. */
     uint32_t hunted;
-    bool is_never_hunted; /* hunts never draw this kind; only scenarios can request it */
+    bool is_never_hunted; /* hunts of models never draw this kind; only scenarios can request it */
+    bool needs_programs;  /* it affects only real servers and their clients */
 
     enum admin_kind request; /* for members and leaders: the request to the leader */
 

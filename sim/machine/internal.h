@@ -136,6 +136,7 @@ struct disk {
     uint32_t stalls;             /* number of active stall-disk faults */
     bool is_stalled_sync;        /* a sync was due to end during a stall, and waits for the stall to end */
     uint32_t lies;               /* number of active lying-sync faults */
+    uint32_t errors;             /* number of active disk-error faults */
     uint32_t fulls;              /* number of active full-disk faults */
     uint32_t full_by;            /* latest occurrence of those faults */
     uint32_t untold;             /* failed writes not yet reported to the model */
@@ -304,8 +305,9 @@ struct fault_state {
     sim_time since;   /* start of the gap before `next`, if `every` is drawn */
     uint32_t active;  /* occurrences in progress */
     uint16_t redraws; /* how often the fault's schedule was redrawn; events from an older schedule are ignored */
-    bool is_waiting;  /* its latest occurrence waits for a step or a message */
-    sim_time due;     /* since when */
+    bool is_waiting;  /* its latest occurrence waits for a step, a message or a system call */
+    uint32_t calls_left;
+    sim_time due; /* since when */
     /* The message has arrived, and the fault's delay is not over yet. `ends` are its sender and its receiver. */
     bool is_triggered;
     node_id ends[2];
@@ -411,7 +413,8 @@ struct cluster {
     const struct model *outside_model; /* the model that has attached `outside`; NULL: none */
     const struct outside_hooks *outside;
     uint64_t outside_terms;
-    struct timer *alarms; /* by node (outside_set_alarm); NULL: none was set so far */
+    struct call_counts *system_calls; /* by node; NULL: no program has run */
+    struct timer *alarms;             /* by node (outside_set_alarm); NULL: none was set so far */
     struct outside_line *log_lines;
     uint32_t log_count, log_capacity;
     size_t log_bytes;
@@ -646,6 +649,9 @@ void faults_init(struct cluster *cluster);
 void fault_begin(struct cluster *cluster, const struct event *event);
 void fault_finish(struct cluster *cluster, const struct event *event);
 /* Starts the faults that wait for a message of this type. */
+/* For a fault that waits with "on": ends the wait if it has taken too long, and returns whether it has. */
+bool fault_gives_up(struct cluster *cluster, uint32_t fault);
+void fault_trigger(struct cluster *cluster, uint32_t fault, node_id from, node_id to); /* its wait has succeeded */
 void faults_see_arrival(struct cluster *cluster, const struct packet *packet, node_id to);
 /* fault_schedule.c */
 void faults_start(struct cluster *cluster);

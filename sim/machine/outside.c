@@ -52,6 +52,10 @@ bool outside_is_disk_full(const struct node *node) {
     return node->disk != NULL && node->disk->fulls > 0;
 }
 
+bool outside_is_disk_failing(const struct node *node) {
+    return node->disk != NULL && node->disk->errors > 0;
+}
+
 bool outside_tell_harm(struct node *node, enum outside_harm harm, uint64_t key, uint32_t count) {
     const struct cluster *cluster = node->cluster;
     return node->system->model == cluster->outside_model &&

@@ -3,12 +3,22 @@
 #ifndef SIM_MACHINE_OUTSIDE_H
 #define SIM_MACHINE_OUTSIDE_H
 
+#include "sim/base/call_point.h"
 #include "sim/spacelike.h"
 
 struct cluster;
 struct life; /* sim/process/input_log.h */
 
-enum outside_harm { OUTSIDE_KILL, OUTSIDE_POWER, OUTSIDE_TORN, OUTSIDE_WIPE, OUTSIDE_CORRUPT, OUTSIDE_UNREADABLE };
+enum outside_harm {
+    OUTSIDE_KILL,
+    OUTSIDE_POWER,
+    OUTSIDE_TORN,
+    OUTSIDE_WIPE,
+    OUTSIDE_CORRUPT,
+    OUTSIDE_UNREADABLE,
+    OUTSIDE_RESET,
+    OUTSIDE_RESET_LAST
+};
 
 /* The node may be down during these calls, so it may have no state. */
 struct outside_hooks {
@@ -75,5 +85,11 @@ bool outside_has_given_up(const struct cluster *cluster);
 sim_time outside_now(const struct node *node);        /* the true time */
 disk_ticket outside_durable(const struct node *node); /* the last write that a power failure would keep */
 bool outside_is_disk_full(const struct node *node);
+bool outside_is_disk_failing(const struct node *node);
+
+/* Before the program runs: sets where it has to halt for a fault. False: nowhere. */
+bool outside_awaited_calls(struct node *node, struct call_halts *halts);
+void outside_add_calls(struct node *node, const struct call_counts *made);   /* after it has run */
+struct call_counts outside_calls(const struct cluster *cluster, node_id id); /* since the run began */
 
 #endif

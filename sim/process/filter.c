@@ -60,9 +60,9 @@ static uint32_t action_of(const struct filter *filter, long call) {
     case RULE_STOPS_WITHOUT_IDS:
         return filter->namespaces.has_ids ? PASS : STOP;
     case RULE_STOPS_WITH_HOST:
-        return filter->plan->host != NULL ? STOP : PASS;
+        return filter->plan->host != NULL || filter->plan->has_races ? STOP : PASS;
     case RULE_STOPS_WITH_VOLUME:
-        return filter->plan->volume != NULL ? STOP : PASS;
+        return filter->plan->volume != NULL || (filter->plan->has_races && row.handler == host_call) ? STOP : PASS;
     default:
         return STOP;
     }

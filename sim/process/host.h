@@ -76,6 +76,9 @@ bool process_connection(const struct process *process, size_t index, struct wire
 const char *process_last_real_fact(const struct process *process);
 /* Sends SIGTERM to the program's first process, which gets it at the next process_run. */
 void process_terminate(struct process *process);
+/* Resets one connection to another machine at both ends, if there is any: the one that has last sent bytes if
+ * `is_last_used`, and otherwise one that `seed` chooses. */
+void process_reset_connection(struct process *process, uint64_t seed, bool is_last_used);
 /* Kills the process while its machine stays up. The machine closes its connections. */
 void process_kill(struct process *process, sim_time monotonic);
 
@@ -89,6 +92,7 @@ struct disk_state {
     uint64_t done;    /* the last sync that the disk has acknowledged */
     uint64_t durable; /* the last one that it has really performed */
     bool is_full;
+    bool is_failing; /* writes and syncs fail with EIO */
 };
 
 enum volume_harm { VOLUME_POWER, VOLUME_TORN, VOLUME_WIPE, VOLUME_CORRUPT };

@@ -32,6 +32,7 @@ struct life {
     struct process *process;
     struct host host;
     struct volume *volume;
+    struct call_watch watch;
     const struct moment *at; /* the last input that the process has received */
     pid_t owner;             /* a forked simulator has no processes of its own at first */
     struct moment **moments; /* all moments, so that they can be freed */
@@ -47,6 +48,7 @@ struct life *life_new(const struct process_plan *plan, const char *name) {
     if (plan->host != NULL) {
         life->host = *plan->host;
         life->plan.host = &life->host;
+        life->plan.watch = &life->watch;
     }
     life->plan.seed = hash_add(plan->seed, hash_text(name));
     life->name = strdup(name);
@@ -190,12 +192,17 @@ static void tell_process(struct process *process, const struct machine_event *ev
         process_terminate(process);
     } else if (event->kind == MACHINE_ALARM) {
         process_deliver_paused(process, NULL, monotonic);
+    } else if (event->kind == MACHINE_RESET) {
+        process_reset_connection(process, event->seed, event->is_last_used);
     }
 }
 
 static void undergo(struct life *life, const struct moment *moment) {
     const struct machine_event *event = (const void *)moment->line;
     life->at = moment;
+    if (event->kind == MACHINE_WATCH) {
+        life->watch.halts = event->halts;
+    }
     if (life->process != NULL) {
         tell_process(life->process, event, moment->monotonic);
     }
@@ -230,9 +237,16 @@ static void apply(struct life *life, const struct moment *moment) {
         }
         process_run(life->process, moment->monotonic, moment->wall);
     }
+    life->watch.halts = (struct call_halts){0};
 }
 
-static void skip_output(const struct life *life) {
+struct call_counts life_take_calls(struct life *life) {
+    const struct call_counts seen = life->watch.seen;
+    life->watch.seen = (struct call_counts){0};
+    return seen;
+}
+
+static void skip_output(struct life *life) {
     struct process *process = life->process;
     size_t length;
     uint64_t bytes;
@@ -243,6 +257,7 @@ static void skip_output(const struct life *life) {
     }
     while (life->volume != NULL && volume_next_sync(life->volume, &bytes)) {
     }
+    life_take_calls(life);
 }
 
 /* Brings the process to the state that it had at this moment, unless it is already in that state. */
@@ -271,6 +286,7 @@ static void return_to(struct life *life, const struct moment *moment) {
     volume_free(life->volume);
     life->volume = NULL;
     life->is_prepared = false;
+    life->watch = (struct call_watch){0};
     empty_folder(life);
     for (size_t i = 0; i < count; i++) {
         (past[i]->kind == MOMENT_MACHINE ? undergo : apply)(life, past[i]);

@@ -35,7 +35,17 @@ const struct moment *life_go_on(struct life *life, const struct moment *before, 
 /* For servers and their clients. */
 struct machine_event {
     /* At an alarm, the sockets of a paused or killed process send what is due. */
-    enum { MACHINE_KILL, MACHINE_TERMINATE, MACHINE_DISK, MACHINE_HARM, MACHINE_ALARM } kind;
+    enum {
+        MACHINE_KILL,
+        MACHINE_TERMINATE,
+        MACHINE_DISK,
+        MACHINE_HARM,
+        MACHINE_ALARM,
+        MACHINE_RESET,
+        MACHINE_WATCH
+    } kind;
+    struct call_halts halts; /* for MACHINE_WATCH; they hold while the program handles its next input */
+    bool is_last_used;       /* for MACHINE_RESET, with `seed` */
     struct disk_state disk;
     enum volume_harm harm; /* this and the rest: as for volume_harm */
     uint64_t seed;
@@ -46,6 +56,7 @@ const struct moment *life_deliver(struct life *life, const struct moment *before
 const struct moment *life_undergo(struct life *life, const struct moment *before, const struct machine_event *event,
                                   sim_time monotonic, sim_time wall); /* the program does not run */
 struct volume *life_volume(const struct life *life);                  /* NULL: it is not a server */
+struct call_counts life_take_calls(struct life *life);                /* those since they were last taken */
 /* Sets `out` to the bytes, with "." for the path of the program's folder, if that differs between runs. */
 void life_hide_folder(const struct life *life, const char *bytes, size_t length, struct text *out);
 

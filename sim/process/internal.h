@@ -43,13 +43,17 @@ struct thread {
     sim_time lead;     /* how far clock reads had moved the clock ahead when the wait began; below 0: it may end late */
     bool is_woken;     /* another thread has made this waiting thread's condition true */
     bool is_repeated;  /* the call was tried and found nothing, so it keeps waiting with the same timeout */
-    bool is_resting;   /* before its call, because the program has made too many without waiting */
+    bool is_resting;   /* before its call, which it repeats afterwards (syscall_postpone) */
     bool is_like_last; /* its last call that stopped was the same */
     bool is_signalled; /* a signal has arrived during the call */
     bool goes_first;   /* it must take a signal before another thread does */
     bool is_stopped;   /* by SIGSTOP, until SIGCONT */
     bool is_on_wall;   /* `until` moves if the wall clock jumps */
     bool is_made;      /* the call in which it waits has a result already */
+    bool has_stepped_back; /* from its call, for a race */
+    bool is_counted;       /* the program has halted before its call */
+    bool is_past_point;    /* its last call was of the kind `point` */
+    enum call_kind point;
     enum when_again retry;
     uint64_t tried_at;                 /* the process's `progress` when it last tried the call */
     uint8_t avoided;                   /* processors, with one bit for each: sched_setaffinity(2) */
@@ -143,6 +147,14 @@ struct line_file {
     size_t read_at;
 };
 
+struct races {
+    bool are_wanted;
+    uint64_t key; /* of all its draws */
+    struct draw draw;
+    pid_t chosen; /* the thread that runs next; 0: none was drawn yet */
+    sim_time next_hold_at;
+};
+
 struct process {
     struct thread *threads;
     uint32_t thread_count, thread_capacity;
@@ -161,6 +173,10 @@ struct process {
     struct text said; /* its output, from `said_at` on */
     size_t said_at;
     struct draw random;
+    struct races races;
+    struct call_watch *watch; /* as in the plan */
+    bool is_halted;
+    sim_time halted_at;
     bool has_random_device; /* it may have opened one */
     bool has_used_terminal; /* since its last stop */
     struct namespaces namespaces;
@@ -260,6 +276,8 @@ uint64_t syscall_supply(const struct process *process, const struct thread *thre
 enum call_result syscall_refuse(struct process *process, const struct thread *thread, int error, const char *what);
 void syscall_note_refusal(struct process *process, const struct thread *thread, int error, const char *what);
 enum call_result syscall_wait(struct thread *thread, sim_time until);
+/* Lets the thread wait before its call, which is then handled afresh. */
+enum call_result syscall_postpone(struct process *process, struct thread *thread, sim_time delay);
 /* After a form of the call that cannot block has failed: waits, and tries again. At `until`, it ends with `result`. */
 enum call_result syscall_wait_to_retry(struct process *process, struct thread *thread, enum when_again retry,
                                        sim_time until, long result);
@@ -277,6 +295,20 @@ void syscall_repeat(const struct thread *thread);
 sim_time syscall_wakes_at(const struct process *process, const struct thread *thread); /* in simulated time */
 /* Ends a call after a signal, so that the kernel restarts it if the program's handler requests that. */
 void syscall_restart(const struct thread *thread);
+
+/* points.c. If one of the first two returns true, the program has halted, and the call must be postponed. */
+bool points_halt_before(struct process *process, struct thread *thread, enum call_kind kind);
+bool points_halt_after(struct process *process, struct thread *thread); /* call it at the beginning of each call */
+bool points_need_stops(const struct process *process);                  /* no write to a socket may take a shortcut */
+
+/* races.c */
+void races_begin(struct process *process, const struct process_plan *plan);
+void races_draw_afresh(struct process *process); /* call it when the time has changed, or another program begins */
+bool races_are_on(const struct process *process);
+struct thread *races_next(struct process *process); /* one that is ready, or whose wait is over; NULL: none */
+/* Whether the thread has to postpone its call by `*delay`, so that others run first. */
+bool races_step_back(struct process *process, struct thread *thread, sim_time *delay);
+void races_release(struct process *process); /* ends all holds, because a thread may be spinning until one goes on */
 
 /* calls/futex.c: wakes up to `most` threads, and returns their number. */
 long futex_wake(struct process *process, const struct thread *waker, uint64_t place, uint32_t most, uint32_t bits);

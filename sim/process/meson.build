@@ -7,8 +7,8 @@ if is_web
     build_by_default: false)
 elif has_processes
   process_sources += ['syscalls.c', 'clock.c', 'core.c', 'counter.c', 'environment.c', 'filter.c', 'folder.c', 'folder_copy.c',
-    'folder_signal.c', 'line_file.c', 'memory.c', 'namespaces.c', 'prepare.c',
-    'process.c', 'sandbox.c', 'stops.c', 'threads.c', 'waiting.c', 'wrapper.c',
+    'folder_signal.c', 'line_file.c', 'memory.c', 'namespaces.c', 'points.c', 'prepare.c',
+    'process.c', 'races.c', 'sandbox.c', 'stops.c', 'threads.c', 'waiting.c', 'wrapper.c',
     'calls/changes.c', 'calls/children.c', 'calls/controls.c', 'calls/facts.c', 'calls/futex.c', 'calls/ids.c', 'calls/ipc.c',
     'calls/locks.c', 'calls/open.c', 'calls/outside_files.c', 'calls/places.c', 'calls/polling.c', 'calls/random.c',
     'calls/signals.c', 'calls/stamps.c', 'calls/table.c', 'calls/time.c', 'calls/timers.c',

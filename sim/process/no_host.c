@@ -42,6 +42,10 @@ void process_terminate(struct process *process) {
     (void)process;
 }
 
+void process_reset_connection(struct process *process, uint64_t seed, bool is_last_used) {
+    (void)process, (void)seed, (void)is_last_used;
+}
+
 void process_kill(struct process *process, sim_time monotonic) {
     (void)process, (void)monotonic;
 }

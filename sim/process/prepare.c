@@ -98,6 +98,8 @@ static bool run_command(const struct process_plan *given, struct text *inputs, c
     plan.environment = NULL;
     plan.host = given->host != NULL ? &host : NULL;
     plan.volume = NULL;
+    plan.watch = NULL;
+    plan.has_races = false;
     plan.seed = hash_text(given->name); /* the result serves all seeds */
     plan.monotonic = 0;
     plan.wall = -longest;

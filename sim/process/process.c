@@ -142,6 +142,8 @@ static struct process *start(const struct process_plan *plan, struct failure *fa
     struct process *process = calloc(1, sizeof *process);
     share_processor();
     process->random = (struct draw){plan->seed};
+    races_begin(process, plan);
+    process->watch = plan->watch;
     process->now = plan->monotonic;
     process->wall = plan->wall;
     process->memory_bytes = plan->memory_bytes;
@@ -310,8 +312,13 @@ static void check_memory(struct process *process) {
 void process_run(struct process *process, sim_time monotonic, sim_time wall) {
     sim_time shown = process->now + process->moved;
     clocks_notice_jump(process, (wall - monotonic) - (process->wall - process->now));
+    process->is_halted = process->is_halted && monotonic <= process->halted_at;
+    const bool is_later = monotonic != process->now;
     process->now = monotonic;
     process->wall = wall;
+    if (is_later) {
+        races_draw_afresh(process);
+    }
     process->moved = shown > monotonic ? shown - monotonic : 0;
     for (uint32_t i = 0; i < process->thread_count; i++) {
         const struct thread *thread = &process->threads[i];
@@ -357,6 +364,9 @@ const char *process_read(struct process *process, size_t *length) {
 }
 
 sim_time process_wakes_at(const struct process *process) {
+    if (process->is_halted && process->reason[0] == '\0') {
+        return process->halted_at + 1;
+    }
     sim_time next = process->reason[0] == '\0' ? timers_next(process) : SIM_NEVER;
     sim_time packet = process->reason[0] == '\0' ? sockets_next(process) : SIM_NEVER;
     next = packet < next ? packet : next;

@@ -3,18 +3,25 @@
  *
  * The process reads lines from its standard input and writes lines to its standard output. process_run lets it work
  * until each of its threads waits: for input, for a time, or for another thread. Only one thread runs at a time, and
- * the next one takes over when it waits, so threads always run in the same order.
+ * the next one takes over when it waits, or as the seed chooses (races.c).
  *
  * Linux on x86-64 does this with ptrace and a filter for system calls (threads.c). On other platforms, process_start
  * fails with a message. sandbox.c defines what the process may do. */
 #ifndef SIM_PROCESS_PROCESS_H
 #define SIM_PROCESS_PROCESS_H
 
+#include "sim/base/call_point.h"
 #include "sim/spacelike.h"
 
 struct process;
 struct host;
 struct volume;
+
+/* The process adds to `seen`. It halts, until its time moves on, when one of these counts reaches its `halts`. */
+struct call_watch {
+    struct call_counts seen;
+    struct call_halts halts;
+};
 
 struct process_plan {
     const char *const *command; /* the program and its arguments; ends with NULL */
@@ -30,6 +37,8 @@ struct process_plan {
     const char *errors;       /* file to which the process's standard error is appended */
     const struct host *host;  /* for servers and their clients (host.h); NULL: the program has no network */
     struct volume *volume;    /* for servers; NULL: all that is written to the folder is durable */
+    struct call_watch *watch; /* NULL: nothing is counted */
+    bool has_races;           /* the seed chooses the order of its threads */
     uint64_t seed;            /* seed of its random numbers */
     sim_time monotonic, wall; /* its clocks at the start */
     uint64_t memory_bytes;    /* memory limit; the process is killed if it uses more */

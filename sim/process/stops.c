@@ -62,6 +62,7 @@ static void begin_program(struct process *process, struct thread *thread) {
     counter_install(process, thread);
     timers_forget(process, thread->group, false);
     release_parent(process, thread->group);
+    races_draw_afresh(process);
     clocks_set(process);
 }
 
@@ -189,6 +190,7 @@ static bool take_signal(struct process *process, struct thread *thread, int sign
     }
     if (signal == SIGSTOP) {             /* ours */
         thread->turn = process->turns++; /* moves the thread to the back of the queue */
+        races_release(process);
         return false;
     }
     if (((signal == SIGTRAP || signal == SIGSEGV) && counter_read(process, thread, signal)) ||

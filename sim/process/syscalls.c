@@ -133,6 +133,11 @@ enum call_result syscall_wait(struct thread *thread, sim_time until) {
     return CALL_WAITS;
 }
 
+enum call_result syscall_postpone(struct process *process, struct thread *thread, sim_time delay) {
+    thread->is_resting = true;
+    return syscall_wait(thread, delay > 0 ? clocks_after(process, delay) : 0);
+}
+
 enum call_result syscall_wait_to_retry(struct process *process, struct thread *thread, enum when_again retry,
                                        sim_time until, long result) {
     thread->is_made = true;
@@ -162,8 +167,7 @@ static enum call_result rest(struct process *process, struct thread *thread) {
     process->rest = longer < SIM_SECOND ? longer : SIM_SECOND;
     process->rest_ends_at = clocks_after(process, process->rest);
     process->stops = 0;
-    thread->is_resting = true;
-    return syscall_wait(thread, process->rest_ends_at);
+    return syscall_postpone(process, thread, process->rest);
 }
 
 sim_time syscall_wakes_at(const struct process *process, const struct thread *thread) {
@@ -224,6 +228,10 @@ enum call_result syscall_begin(struct process *process, struct thread *thread) {
     thread->retry = RETRY_NEVER;
     process->progress += !thread->is_repeated;
     terminals_settle(process);
+    sim_time delay = 0;
+    if (points_halt_after(process, thread) || races_step_back(process, thread, &delay)) {
+        return syscall_postpone(process, thread, delay);
+    }
     if (++process->stops >= BUSY_CALLS && !thread->is_repeated) {
         return rest(process, thread);
     }
@@ -231,6 +239,9 @@ enum call_result syscall_begin(struct process *process, struct thread *thread) {
         return CALL_GOES_ON;
     }
     const struct call_row row = call_row_of(thread->call);
+    if (row.handler == host_call && process->host == NULL) { /* it has stopped only for a race */
+        return CALL_GOES_ON;
+    }
     if (row.handler == NULL) { /* a filter of the program's own may stop any call */
         return syscall_refuse(process, thread, row.error != 0 ? row.error : ENOSYS, NULL);
     }

@@ -1,5 +1,5 @@
 /* The threads of a program run one at a time. Each runs until it blocks, then the next runnable one takes over. So
- * their order does not depend on the kernel, or on how busy the machine is.
+ * their order does not depend on the kernel, or on how busy the machine is. With races, the seed chooses instead.
  *
  * A thread stops at each system call that the sandbox's filter names, and syscalls.c handles it. If a thread blocks in
  * another call, a timer soon notices that, and the others continue. */
@@ -82,7 +82,7 @@ void threads_kill(struct process *process) {
 /* ---- Turns ---- */
 
 static bool may_run(const struct process *process) {
-    return process->reason[0] == '\0' && !waiting_has_given_up();
+    return process->reason[0] == '\0' && !process->is_halted && !waiting_has_given_up();
 }
 
 /* Lets a thread run until it waits. */
@@ -174,11 +174,30 @@ bool threads_are_outside(const struct process *process) {
     return false;
 }
 
+/* False: none can run. */
+static bool run_drawn(struct process *process) {
+    struct thread *thread = races_next(process);
+    if (thread == NULL) {
+        return false;
+    }
+    if (thread->state == THREAD_READY || syscall_end(process, thread)) {
+        thread->state = THREAD_READY;
+        run_thread(process, thread->id);
+    }
+    return true;
+}
+
 void threads_run(struct process *process) {
     waiting_begin(process);
     process->stops = 0;
     while (may_run(process)) {
         if (run_first(process)) {
+            continue;
+        }
+        if (races_are_on(process)) {
+            if (!run_drawn(process) && !timers_end(process)) {
+                break;
+            }
             continue;
         }
         const struct thread *thread = next_ready(process);

@@ -116,7 +116,10 @@ void thread_await_end(pid_t id, int *status) {
 
 static bool has_other_ready(const struct process *process, const struct thread *thread) {
     for (uint32_t i = 0; i < process->thread_count; i++) {
-        if (thread_is_ready(&process->threads[i]) && &process->threads[i] != thread) {
+        const struct thread *other = &process->threads[i];
+        const bool was_passed_over =
+            process->races.are_wanted && other->state == THREAD_WAITING && (other->is_resting || other->is_woken);
+        if ((thread_is_ready(other) || was_passed_over) && other != thread) {
             return true;
         }
     }

@@ -30,3 +30,9 @@ void program_log_add_line(struct text *out, const struct outside_line *line, siz
     program_log_add_text(out, line, most);
     text_add(out, "\n");
 }
+
+void program_log_add_all(struct text *out, struct outside_log log) {
+    for (uint32_t i = 0; i < log.count; i++) {
+        program_log_add_line(out, &log.lines[i], SIZE_MAX);
+    }
+}

@@ -10,5 +10,6 @@ uint32_t program_log_count_until(struct outside_log log, sim_time time); /* line
 void program_log_add_text(struct text *out, const struct outside_line *line, size_t most);
 /* Adds a line with its time and node, and a newline. */
 void program_log_add_line(struct text *out, const struct outside_line *line, size_t most);
+void program_log_add_all(struct text *out, struct outside_log log); /* each line in full */
 
 #endif

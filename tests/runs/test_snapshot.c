@@ -134,6 +134,9 @@ static void try_again(struct scenario *scenario) {
 
 START_TEST(what_follows_a_restore_is_what_followed_the_save) {
     const char *faults = faults_of[_i];
+    if (fault_kinds[_i].needs_programs) {
+        return;
+    }
     ck_assert_msg(faults != NULL, "no example of %s", fault_kind_name((enum fault_kind)_i));
     struct scenario *scenario = scenario_with(faults, 3);
     try_again(scenario);
@@ -145,7 +148,7 @@ START_TEST(all_faults_together_are_restored_too) {
     struct text all = {0};
     for (int kind = 0; kind < FAULT_KIND_COUNT; kind++) {
         /* With these two faults, the run would have nothing left to do. */
-        if (kind != FAULT_LOSE_DISK && kind != FAULT_LYING_SYNC) {
+        if (kind != FAULT_LOSE_DISK && kind != FAULT_LYING_SYNC && !fault_kinds[kind].needs_programs) {
             text_add(&all, "%s%s", all.length > 0 ? ", " : "", faults_of[kind]);
         }
     }

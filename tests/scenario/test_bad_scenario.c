@@ -344,13 +344,13 @@ static const struct {
      "bad.json:4:1: faults.0: the kind is missing; expected one of partition, crash, restart, pause, lose-disk, "
      "torn-write, corrupt-disk, slow-disk, stall-disk, lying-sync, full-disk, clock-jump, clock-drift, slow-node, "
      "degrade, drop-messages, member-add, member-remove, transfer-leader, kill-process, refuse, learner-add, "
-     "replace, fire-timer, stop-process\n"},
+     "replace, fire-timer, stop-process, reset-connection, disk-error\n"},
     {"fault misspelt", FAULT("'crush': 'leader'"),
      "bad.json:4:14: faults.0: unknown key 'crush'; expected one of partition, crash, restart, pause, lose-disk, "
      "torn-write, corrupt-disk, slow-disk, stall-disk, lying-sync, full-disk, clock-jump, clock-drift, slow-node, "
      "degrade, drop-messages, member-add, member-remove, transfer-leader, kill-process, refuse, "
-     "learner-add, replace, fire-timer, stop-process, name, at, for, every, "
-     "jitter, ...; "
+     "learner-add, replace, fire-timer, stop-process, reset-connection, disk-error, name, at, for, "
+     "...; "
      "did you mean 'crash'?\n"},
     {"fault late", TOP("'faults': [{'at': '60s', 'crash': 'leader'}]"),
      "bad.json:3:19: faults.0: the fault starts after the run has ended; expected a start before the "

@@ -12,6 +12,7 @@
 #include "sim/command/hunt/hunt_print.h"
 #include "sim/format/output.h"
 #include "sim/host/stop.h"
+#include "sim/search/hunt/calm_run.h"
 #include "sim/search/hunt/goal.h"
 
 #include <inttypes.h>
@@ -448,6 +449,8 @@ static enum exit_status hunt_operand(const char *operand, const struct arguments
     struct scenario *scenario = single_read_only_one(operand, &reading);
     enum exit_status status = EXIT_INPUT;
     if (scenario != NULL) {
+        struct calm_run calm;
+        swarm.calm = calm_run_take(scenario, swarm.models, &calm) ? &calm : NULL;
         swarm.scenario = scenario->resolved;
         swarm.scenario_path = operand;
         struct hunt_options with_scenario = *options;
@@ -537,6 +540,8 @@ const struct command command_hunt = {
              "--set expect=[]). Progress and similar checks, which need sufficient timeouts\n"
              "and capacity, apply only if the scenario asks for them. The report lists the\n"
              "scenario's expectations that were not judged, and how to have them judged.\n"
+             "\n"
+             "For real servers, a run has several rounds of faults, and its load varies too.\n"
              "\n"
              "For a design of services, the scenario's checks are the goals. The hunt also\n"
              "crashes and pauses nodes between two steps of a handler, and in half of the\n"

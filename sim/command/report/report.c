@@ -517,6 +517,9 @@ static void report_idle_faults(const struct run *run, const struct report_style 
         } else if (fault->on.message != NULL && !has_begun(run, i)) {
             fprintf(to, "  note: the fault %s never struck: no message \"%s\" arrived in time\n", fault->name,
                     fault->on.message);
+        } else if (fault->on.is_call && !has_begun(run, i)) {
+            fprintf(to, "  note: the fault %s never struck: %s number %u did not come in time\n", fault->name,
+                    fault_call_names[fault->on.call], fault->on.number);
         }
     }
 }

@@ -79,11 +79,8 @@ static bool copy_nodes(struct life *const *lives, uint32_t count, const char *fo
 
 static bool write_records(const struct run *run, struct life *const *lives, const char *folder) {
     struct output_file files[] = {{.name = "programs.log"}, {.name = "packets.pcap"}};
-    const struct outside_log log = outside_log(run->cluster);
     struct text error = {0};
-    for (uint32_t i = 0; i < log.count; i++) {
-        program_log_add_line(&files[0].content, &log.lines[i], SIZE_MAX);
-    }
+    program_log_add_all(&files[0].content, outside_log(run->cluster));
     capture_write(lives, run->scenario->node_count, &files[1].content);
     const bool is_written = output_write(folder, files, 2, &error);
     if (!is_written) {

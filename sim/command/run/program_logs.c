@@ -137,8 +137,8 @@ enum exit_status program_logs_show(const struct run *run, const char *path, FILE
     if (out != NULL) {
         program_logs_explain(run, out);
     }
-    for (uint32_t i = 0; path != NULL && i < log.count; i++) {
-        program_log_add_line(&whole, &log.lines[i], SIZE_MAX);
+    if (path != NULL) {
+        program_log_add_all(&whole, log);
     }
     bool is_written = path == NULL || output_write_file(path, &whole, &error);
     text_free(&whole);

@@ -202,6 +202,9 @@ enum call_result path_change(struct process *process, struct thread *thread) {
     if (has_second && !second.is_own) {
         return path_refuse(process, thread, EACCES, &second);
     }
+    if (change->kind == CHANGE_RENAME && points_halt_before(process, thread, CALL_RENAME)) {
+        return syscall_postpone(process, thread, 0);
+    }
     if (syscall_make(thread, &thread->registers) == 0) {
         note(process, thread, change, &first, &second);
     }

@@ -58,6 +58,10 @@ static enum call_result use_file(struct process *process, struct thread *thread,
     if (use_of(thread->call) == USE_SOCKET) {
         return S_ISSOCK(status.st_mode) ? socket_call(process, thread, socket, theirs) : CALL_GOES_ON;
     }
+    if (use_of(thread->call) == USE_WRITE && socket != NULL && !socket->is_netlink &&
+        !socket_is_local(process, socket) && points_halt_before(process, thread, CALL_SEND)) {
+        return syscall_postpone(process, thread, 0);
+    }
     if (socket != NULL ? !socket->is_datagram && socket->state == SOCKET_OPEN
                        : !S_ISREG(status.st_mode) && !S_ISCHR(status.st_mode)) {
         shortcut_allow_file(process, thread, theirs);

@@ -46,13 +46,40 @@ static enum call_result await_sync(struct thread *thread, uint64_t sync, long re
     return CALL_WAITS;
 }
 
-static enum call_result sync_file(const struct process *process, struct thread *thread) {
+static enum call_result fail_on_disk(const struct process *process, const struct thread *thread) {
+    if (process->watch != NULL) {
+        process->watch->seen.failed++;
+    }
+    return syscall_answer(thread, -EIO);
+}
+
+static enum call_result sync_file(struct process *process, struct thread *thread) {
     struct stat status;
     struct inode *inode = inode_of(process, thread, thread->words[0], &status);
     if (!S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode)) {
         return CALL_GOES_ON; /* the kernel reports the error */
     }
-    return inode != NULL ? await_sync(thread, volume_sync(process->volume, inode), 0) : syscall_answer(thread, 0);
+    if (inode == NULL) {
+        return syscall_answer(thread, 0);
+    }
+    if (points_halt_before(process, thread, CALL_SYNC)) {
+        return syscall_postpone(process, thread, 0);
+    }
+    if (process->volume->disk.is_failing) {
+        volume_fail_sync(inode);
+        return fail_on_disk(process, thread);
+    }
+    return await_sync(thread, volume_sync(process->volume, inode), 0);
+}
+
+static enum call_result sync_all(struct process *process, struct thread *thread) {
+    if (process->volume == NULL) {
+        return syscall_answer(thread, 0);
+    }
+    if (points_halt_before(process, thread, CALL_SYNC)) {
+        return syscall_postpone(process, thread, 0);
+    }
+    return await_sync(thread, volume_sync(process->volume, NULL), 0);
 }
 
 /* It promises nothing (sync_file_range(2)), so the kernel only checks its arguments. */
@@ -112,10 +139,16 @@ static uint64_t note_mappings(const struct process *process, const struct thread
 }
 
 /* Without MS_SYNC, the call does nothing (msync(2)). So the kernel checks the arguments without that flag. */
-static enum call_result sync_mapping(const struct process *process, struct thread *thread) {
+static enum call_result sync_mapping(struct process *process, struct thread *thread) {
     struct user_regs_struct registers = thread->registers;
     if ((thread->words[2] & (MS_SYNC | MS_ASYNC)) != MS_SYNC) {
         return CALL_GOES_ON;
+    }
+    if (points_halt_before(process, thread, CALL_SYNC)) {
+        return syscall_postpone(process, thread, 0);
+    }
+    if (process->volume->disk.is_failing) {
+        return fail_on_disk(process, thread);
     }
     registers.rdx &= ~(uint64_t)MS_SYNC;
     uint64_t sync = syscall_make(thread, &registers) == 0 ? note_mappings(process, thread, true) : 0;
@@ -140,6 +173,12 @@ enum call_result file_write(struct process *process, struct thread *thread, int 
         }
         process->log.may_have_grown = true;
         return CALL_GOES_ON;
+    }
+    if (points_halt_before(process, thread, is_synced ? CALL_SYNC : CALL_WRITE)) {
+        return syscall_postpone(process, thread, 0);
+    }
+    if (process->volume->disk.is_failing) {
+        return fail_on_disk(process, thread);
     }
     bool has_place =
         (call == SYS_pwrite64 || call == SYS_pwritev || call == SYS_pwritev2) && (off_t)thread->words[3] >= 0;
@@ -217,8 +256,7 @@ enum call_result file_call(struct process *process, struct thread *thread) {
         return sync_file(process, thread);
     case SYS_sync:
     case SYS_syncfs:
-        return process->volume != NULL ? await_sync(thread, volume_sync(process->volume, NULL), 0)
-                                       : syscall_answer(thread, 0);
+        return sync_all(process, thread);
     case SYS_sync_file_range:
         return sync_nothing(thread);
     case SYS_msync:

@@ -214,6 +214,9 @@ void shortcuts_offer(struct process *process, const struct thread *thread, bool 
     }
     page->futexes[count] = 0;
     page->calls_left = is_new_turn ? CALLS_IN_A_TURN : process->shortcuts_left;
+    if (points_need_stops(process)) {
+        page->calls_left = 0;
+    }
 }
 
 void shortcuts_notice(struct process *process, pid_t group) {

@@ -88,6 +88,7 @@ struct network {
     struct socket *retired; /* newest first: those whose connection is over */
     uint32_t retirements;   /* since unused ones were last freed */
     uint32_t ports_used;
+    uint64_t last_used; /* the connection that has last sent new bytes to another machine */
     struct text looped; /* packets to the machine itself */
 };
 

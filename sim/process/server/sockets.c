@@ -265,6 +265,24 @@ void process_kill(struct process *process, sim_time monotonic) {
     process_deliver_paused(process, NULL, monotonic);
 }
 
+void process_reset_connection(struct process *process, uint64_t seed, bool is_last_used) {
+    const struct network *network = process->host->network;
+    struct draw draw = {seed};
+    struct socket *chosen = NULL;
+    uint64_t count = 0;
+    for (struct socket *it = network->open; it != NULL; it = it->next) {
+        if (it->is_datagram || it->state != SOCKET_OPEN || it->is_closed || socket_is_local(process, it)) {
+            continue;
+        }
+        if (is_last_used ? it->connection == network->last_used : draw_below(&draw, ++count) == 0) {
+            chosen = it;
+        }
+    }
+    if (chosen != NULL) {
+        tcp_reset(process, chosen);
+    }
+}
+
 /* ---- What others may ask ---- */
 
 bool process_listens_at(const struct process *process, unsigned port) {

@@ -162,6 +162,9 @@ static bool drain(struct process *process, struct socket *socket, short events) 
         }
         size_t from = socket->out.length;
         text_add_bytes(&socket->out, bytes, (size_t)count);
+        if (count > 0 && !socket_is_local(process, socket)) {
+            process->host->network->last_used = socket->connection;
+        }
         socket->has_sent_last = count == 0;
         socket->has_ended_first = count == 0 && !socket->has_last;
         emit(process, socket, WIRE_DATA, from);

@@ -240,6 +240,12 @@ uint64_t volume_sync(struct volume *volume, struct inode *inode) {
     return volume->syncs;
 }
 
+void volume_fail_sync(struct inode *inode) {
+    if (!inode->is_mapped && inode->cut == VOLUME_END) {
+        inode->dirty_count = 0;
+    }
+}
+
 /* The rest of the file stays dirty. After a truncation, a part alone would be mixed with what was cut off. */
 uint64_t volume_sync_part(struct volume *volume, struct inode *inode, off_t from, off_t to) {
     struct stat status;

@@ -82,6 +82,9 @@ void volume_note_name(struct volume *volume, const char *path, bool is_joined);
 void volume_take_name(struct volume *volume, const char *path); /* the same, and it is durable at once */
 /* Begins a sync of a file or folder (NULL: of everything), and returns its number. */
 uint64_t volume_sync(struct volume *volume, struct inode *inode);
+/* As on Linux, the changes stay in the cache, but count as written: no later sync makes them durable (Rebello et al.,
+ * Can Applications Recover from fsync Failures?, USENIX ATC 2020). */
+void volume_fail_sync(struct inode *inode);
 /* Like volume_sync, for a part of a file. */
 uint64_t volume_sync_part(struct volume *volume, struct inode *inode, off_t from, off_t to);
 /* Sets the time, and begins the operating system's own flush if it is due. True: it has begun a sync. */

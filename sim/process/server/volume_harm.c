@@ -150,7 +150,8 @@ static void lose_power(struct volume *volume, bool is_torn, struct draw *draw, s
     /* An idle program was not woken for the last flush. It is done, unless the disk is behind with earlier syncs. */
     bool is_disk_idle = volume->disk.durable == volume->syncs;
     if (volume_tick(volume, now) && is_disk_idle) {
-        volume_set_disk(volume, (struct disk_state){volume->syncs, volume->syncs, volume->disk.is_full});
+        volume_set_disk(volume, (struct disk_state){
+                                    .done = volume->syncs, .durable = volume->syncs, .is_full = volume->disk.is_full});
     }
     take_back_syncs(volume);
     keep_some_names(volume, draw);

@@ -44,6 +44,10 @@ void story_fault(const struct run *run, const struct fault_occurrence *occurrenc
     if (awaited != NULL) {
         size_t used = strlen(text);
         snprintf(text + used, size - used, " after \"%s\"", awaited);
+    } else if (fault->on.is_call) {
+        size_t used = strlen(text);
+        snprintf(text + used, size - used, " %s a %s", fault_side_names[fault->on.side],
+                 fault_call_names[fault->on.call]);
     }
 }
 

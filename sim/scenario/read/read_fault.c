@@ -3,6 +3,7 @@
 
 #include "sim/base/units.h"
 #include "sim/scenario/read/design_reader.h"
+#include "sim/scenario/real_server.h"
 
 #include <string.h>
 
@@ -40,26 +41,65 @@ const struct object_type random_faults_type = {.name = "random-faults",
                                                .fields = random_fields,
                                                .is_whole = true};
 
+static bool read_callers(struct reader *reader, const struct field *field, const cJSON *item, void *to) {
+    const bool has_caller = reader->has_caller;
+    (void)field;
+    reader->has_caller = false;
+    const bool is_good = read_targets(reader, item, TARGETS_OF_NODES, to);
+    reader->has_caller = has_caller;
+    return is_good;
+}
+
+static const char *const call_meanings[] = {"of a server's disk, also a synced write", "of a file",
+                                            "to another machine", "to a server's disk, without a sync", NULL};
+
 static const struct field trigger_fields[] = {
     {.name = "message",
      .type = FIELD_TEXT,
      .offset = offsetof(struct fault_config, on.message),
-     .is_required = true,
+     .is_alternative = true,
      .meaning = "Message type, such as \"request\" or \"raft.append\""},
+    {.name = "call",
+     .type = FIELD_CHOICE,
+     .offset = offsetof(struct fault_config, on.call),
+     .choices = fault_call_names,
+     .choice_meanings = call_meanings,
+     .is_alternative = true,
+     .meaning = "Kind of system call of a real server or its client"},
+    {.name = "of",
+     .type = FIELD_CUSTOM,
+     .offset = offsetof(struct fault_config, on.of),
+     .read = read_callers,
+     .schema = "{\"$ref\": \"#/$defs/targets\"}",
+     .expected = "a target",
+     .meaning = "The nodes whose calls count. Default: all"},
+    {.name = "number",
+     .type = FIELD_COUNT,
+     .offset = offsetof(struct fault_config, on.number),
+     .low = 1,
+     .high = 1e9,
+     .preset = "1",
+     .meaning = "Which of these calls, counted from \"at\""},
+    {.name = "when",
+     .type = FIELD_CHOICE,
+     .offset = offsetof(struct fault_config, on.side),
+     .choices = fault_side_names,
+     .preset = "\"before\"",
+     .meaning = "Whether the fault starts before the call, or when it has returned"},
     {.name = "within",
      .type = FIELD_DURATION,
      .offset = offsetof(struct fault_config, on.within),
      .low = 1e-9,
      .high = -1,
-     .meaning = "If no such message arrives in this time, the fault does not start. Default: no limit"},
+     .meaning = "If no such message or call comes in this time, the fault does not start. Default: no limit"},
     {.name = "delay",
      .type = FIELD_DURATION,
      .offset = offsetof(struct fault_config, on.delay),
-     .meaning = "Time from the arrival to the start of the fault. Default: 0"},
+     .meaning = "Time from the arrival or call to the start of the fault. Default: 0"},
     {.name = NULL}};
 
 const struct object_type trigger_type = {
-    .name = "trigger", .what = "an object with \"message\"", .fields = trigger_fields, .is_whole = true};
+    .name = "trigger", .what = "an object with \"message\" or \"call\"", .fields = trigger_fields, .is_whole = true};
 
 /* Reads a fixed time into `fixed`, or a distribution of such times into `drawn`. */
 static bool read_time(struct reader *reader, const cJSON *item, double least, sim_time *fixed,
@@ -146,8 +186,9 @@ static const struct field fault_fields[] = {
     {.name = "on",
      .type = FIELD_OBJECT,
      .object = &trigger_type,
-     .meaning = "Each start waits until a message of this type arrives anywhere. The targets \"sender\" and "
-                "\"receiver\" are then the nodes at its ends"},
+     .meaning = "Each start waits until a message of this type arrives anywhere, or a program makes a system call. The "
+                "targets \"sender\" and "
+                "\"receiver\", or \"caller\", are then those nodes"},
     {.name = "each",
      .type = FIELD_FLAG,
      .offset = offsetof(struct fault_config, is_each),
@@ -200,8 +241,20 @@ static void check_each(struct reader *reader, const cJSON *item, const struct fa
     }
 }
 
+static void check_programs(struct reader *reader, const cJSON *item, const char *what) {
+    if (!real_server_is_near(reader->source->tree)) {
+        reader_fail(reader, item,
+                    "\"%s\" is only for real programs; expected a system with the model \"program\" and the role "
+                    "\"server\" or \"client\"",
+                    what);
+    }
+}
+
 /* Only some models support faults on members and leaders. */
 static void check_model(struct reader *reader, const cJSON *item, enum fault_kind kind) {
+    if (fault_kinds[kind].needs_programs) {
+        check_programs(reader, item, fault_kind_name(kind));
+    }
     if (!fault_asks_leader(kind)) {
         return;
     }
@@ -221,6 +274,18 @@ static void check_trigger(struct reader *reader, const cJSON *item, const struct
     if (fault->after_text != NULL) {
         reader_fail(reader, on, "found both \"on\" and \"after\"; expected one of them");
     }
+    if (fault->on.is_call) {
+        check_programs(reader, json_get(on, "call"), "call");
+        reader_leave(reader, mark);
+        return;
+    }
+    static const char *const of_calls[] = {"of", "number", "when"};
+    for (size_t i = 0; i < sizeof of_calls / sizeof of_calls[0]; i++) {
+        if (json_get(on, of_calls[i]) != NULL) {
+            reader_fail(reader, json_get(on, of_calls[i]),
+                        "found \"%s\" with \"message\"; expected it only with \"call\"", of_calls[i]);
+        }
+    }
     reader_enter(reader, "message");
     reader_message(reader, json_get(on, "message"), false, fault->on.message);
     reader_leave(reader, mark);
@@ -229,9 +294,12 @@ static void check_trigger(struct reader *reader, const cJSON *item, const struct
 static void read_fault(struct reader *reader, const struct object_type *type, const cJSON *item,
                        struct fault_config *fault) {
     fault->length = SIM_NEVER;
-    reader->has_trigger = cJSON_IsObject(item) && json_get(item, "on") != NULL;
+    const cJSON *on = cJSON_IsObject(item) ? json_get(item, "on") : NULL;
+    fault->on.is_call = cJSON_IsObject(on) && json_get(on, "call") != NULL;
+    reader->has_caller = fault->on.is_call;
+    reader->has_trigger = on != NULL && !fault->on.is_call;
     const struct field *kind = reader_object(reader, type, item, fault);
-    reader->has_trigger = false;
+    reader->has_trigger = reader->has_caller = false;
     if (!cJSON_IsObject(item)) {
         return;
     }
@@ -243,7 +311,7 @@ static void read_fault(struct reader *reader, const struct object_type *type, co
     if (kind != NULL) {
         check_each(reader, item, fault);
     }
-    if (fault->on.message != NULL) {
+    if (fault->on.message != NULL || fault->on.is_call) {
         check_trigger(reader, item, fault);
     } else if (kind != NULL && fault->after_text != NULL) {
         read_aim(reader, json_get(item, "after"), fault);

@@ -168,6 +168,10 @@ static bool read_name(struct reader *reader, const cJSON *item, struct selector 
         to->kind = strcmp(name, "sender") == 0 ? SELECT_SENDER : SELECT_RECEIVER;
         return true;
     }
+    if (reader->has_caller && strcmp(name, "caller") == 0) {
+        to->kind = SELECT_SENDER;
+        return true;
+    }
     uint32_t system = find_system(reader, name, strlen(name));
     if (system != UINT32_MAX) {
         *to = (struct selector){SELECT_SYSTEM, system, system};

@@ -107,6 +107,12 @@ static const struct field workload_fields[] = {
      .preset = "false",
      .meaning = "Kinds append and rows: keep the same keys for the whole run. Otherwise new keys replace them after "
                 "some changes. That keeps lists short and some rows absent, but spreads the contention over more keys"},
+    {.name = "writes_per_key",
+     .type = FIELD_COUNT,
+     .offset = offsetof(struct workload_config, writes_per_key),
+     .low = 1,
+     .high = 1e6,
+     .meaning = "Kinds append and rows: changes after which a key is replaced. Default: 32 for a list, 2 for a row"},
     {.name = "value_size",
      .type = FIELD_BYTES32,
      .offset = offsetof(struct workload_config, value_bytes),
@@ -462,6 +468,10 @@ static void read_parts(struct reader *reader, const cJSON *item, struct workload
                     workload->parts);
     }
     reader_leave(reader, mark);
+    if (workload->has_lasting_keys && workload->writes_per_key != 0) {
+        reader_fail(reader, json_get(item, "writes_per_key"),
+                    "found both \"writes_per_key\" and \"lasting_keys\"; expected one of them");
+    }
 }
 
 static void check_distinct_keys(struct reader *reader, const cJSON *item, const struct workload_config *workload) {

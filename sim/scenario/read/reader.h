@@ -21,7 +21,8 @@ struct reader {
     struct design_reader *design;  /* NULL: no system is a service */
     /* Set while a challenge's options are tested; the rest of the scenario is valid and unchanged. */
     bool tries_options;
-    bool has_trigger; /* while a fault with "on" is read: "sender" and "receiver" are targets */
+    bool has_trigger; /* while a fault that waits for a message is read: "sender" and "receiver" are targets */
+    bool has_caller;  /* the same for a system call, and "caller" */
 };
 
 /* ---- The reader's position, and problems there ---- */

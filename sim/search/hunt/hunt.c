@@ -7,6 +7,7 @@
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
 #include "sim/run/words/expectation.h"
+#include "sim/scenario/real_server.h"
 #include "sim/search/trial/pin_faults.h"
 #include "sim/search/trial/quiet_time.h"
 
@@ -466,7 +467,8 @@ void hunt_scenario(const struct hunt_options *options, const struct hunt_finding
     cJSON *root = cJSON_Parse(scenario->resolved);
     trial_expect_only(&finding->trial, scenario, root);
     bool is_crash = fingerprint_is_crash(&finding->trial.fingerprint); /* running it would crash this process too */
-    if (!is_crash && !try_resolved(scenario, options, finding, &root, false)) {
+    bool may_pin = !is_crash && real_server_count(root) == 0; /* with servers, three more runs would take too long */
+    if (may_pin && !try_resolved(scenario, options, finding, &root, false)) {
         try_resolved(scenario, options, finding, &root, true);
     }
     add_words(root, options, finding);

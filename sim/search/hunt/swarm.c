@@ -235,6 +235,7 @@ static struct scenario *read_drawn(const struct swarm *swarm, struct text *error
 /* Draws the faults, and stops clients early enough if replicas are to be compared. A check is not judged if this run
  * leaves no time for it. */
 static void draw_fault_schedule(struct swarm *swarm, const struct scenario *draft) {
+    swarm_draw_races(swarm);
     if (swarm_has_servers(swarm)) {
         swarm_draw_server_faults(swarm, draft);
         return;

@@ -41,6 +41,7 @@ struct swarm_options {
     bool goes_beyond;  /* also draws faults under which the models claim nothing, and clocks that drift beyond their
                           bound */
     const struct swarm_start *starts; /* NULL: none */
+    const struct calm_run *calm;      /* what real servers do without faults (calm_run.h); NULL: unknown */
     bool has_no_triggers;             /* no fault waits for a message */
 };
 

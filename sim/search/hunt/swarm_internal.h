@@ -147,7 +147,8 @@ bool swarm_lingers(const struct model *model);
 void swarm_take_scenario(struct swarm *swarm, const cJSON *expected);
 bool swarm_has_servers(const struct swarm *swarm); /* whether some systems of the hunted scenario are real servers */
 void swarm_draw_server_faults(struct swarm *swarm, const struct scenario *draft); /* replaces the scenario's own */
-void swarm_stop_clients(struct swarm *swarm); /* stops them for the quiet period at the end */
+void swarm_draw_races(const struct swarm *swarm); /* for the programs of a hunted scenario, in some seeds */
+void swarm_stop_clients(struct swarm *swarm);     /* stops them for the quiet period at the end */
 
 /* Call these in this order: the load depends on how long an operation takes. */
 void swarm_draw_systems(struct swarm *swarm); /* the hunted one and its dependencies */

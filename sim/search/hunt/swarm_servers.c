@@ -1,155 +1,75 @@
-/* The faults for a scenario with real servers. They take seconds to start and to fail over, and a run is expensive. So
- * the scenario keeps its duration, and a seed has one main fault and up to two others. Consecutive seeds take turns at
- * the main faults, so that a hunt of a few seeds has tried them all. */
-#include "sim/base/units.h"
+/* The faults for a scenario with real servers. These take seconds to start and to fail over, and a run is expensive. So
+ * a run has rounds of faults, each with time to recover, and goes on until its start was a small part of its cost.
+ * Consecutive seeds take turns at the system that is struck, and at its first round, so that a hunt of a few seeds has
+ * tried them all. */
+#include "sim/search/hunt/swarm_servers.h"
+
 #include "sim/process/commands.h"
 #include "sim/scenario/real_server.h"
-#include "sim/search/hunt/swarm_internal.h"
 
-#include <stdio.h>
+#include <assert.h>
 
-#define STEP (10 * SIM_MILLISECOND) /* all drawn times are multiples of it */
-
-enum fault_aim {
-    AIM_ALL,         /* all nodes of the system */
-    AIM_ONE,         /* one server; usually the leader, if the programs name it */
-    AIM_WITH_CLIENT, /* partitions only: one server and one client stay together */
-    AIM_RACK,        /* partitions only: the nodes with one number in all systems stay together */
-    AIM_FROM_PEERS,  /* partitions only: one server loses the other servers, but all clients reach it */
-    AIM_ONE_WAY,     /* partitions only: one server cannot send to its peers, or cannot hear them */
+enum {
+    WORK_PER_START = 8, /* the rounds of a run cost this many times as much as its start */
+    USUAL_ROUNDS = 3    /* if the costs are unknown */
 };
+#define LONGEST_OUTAGE (300 * SIM_SECOND)
+#define RECOVERY (1500 * SIM_MILLISECOND) /* under full load, at the end of each round */
+#define AFTERMATH (3 * SIM_SECOND)        /* under full load, after an outage */
 
-struct strike {
-    enum fault_kind kind;
-    enum fault_aim aim;
-    bool is_long; /* long enough for a failover */
-};
-
-/* The first ALONE_STRIKES also suit a server without peers. */
-enum { ALONE_STRIKES = 7 };
-static const struct strike strikes[] = {
-    {FAULT_CRASH, AIM_ALL, false},       {FAULT_TORN_WRITE, AIM_ALL, false},       {FAULT_KILL_PROCESS, AIM_ALL, false},
-    {FAULT_PAUSE, AIM_ONE, true},        {FAULT_STALL_DISK, AIM_ONE, true},        {FAULT_DEGRADE, AIM_ALL, true},
-    {FAULT_PARTITION, AIM_ONE, true},    {FAULT_PARTITION, AIM_WITH_CLIENT, true}, {FAULT_PARTITION, AIM_RACK, true},
-    {FAULT_CRASH, AIM_ONE, true},        {FAULT_PARTITION, AIM_FROM_PEERS, true},  {FAULT_TORN_WRITE, AIM_ONE, false},
-    {FAULT_KILL_PROCESS, AIM_ONE, true}, {FAULT_PARTITION, AIM_ONE_WAY, true},
-};
-
-/* A correct server need not survive these. */
-static const struct strike strikes_beyond[] = {
-    {FAULT_LYING_SYNC, AIM_ONE, true}, {FAULT_FULL_DISK, AIM_ONE, true}, {FAULT_LOSE_DISK, AIM_ONE, false}};
-
-struct schedule {
-    const struct swarm *swarm;
-    const struct scenario *draft;
-    struct draw draw;
-    cJSON *faults;
-    sim_time begin, span;               /* all faults lie within this time */
-    const struct system_config *system; /* of the fault that is being drawn */
+struct rounds {
+    struct schedule schedule;
+    const struct system_config *struck;
+    const struct move *moves[2]; /* the only ones after the first round; NULL: any */
+    bool has_side_faults;
+    bool may_grow, has_rate;
+    sim_time begin, end; /* of the scenario's own time for faults and recovery */
+    double cost, budget; /* in calls, as in struct calm_run; no budget: the costs are unknown */
 };
 
 bool swarm_has_servers(const struct swarm *swarm) {
-    return real_server_count(swarm->root) > 0;
+    const cJSON *system;
+    bool has_only_clients = true;
+    cJSON_ArrayForEach(system, json_get(swarm->root, "systems")) {
+        has_only_clients = has_only_clients && real_client_is(system);
+    }
+    return real_server_count(swarm->root) > 0 || (has_only_clients && real_server_is_near(swarm->root));
 }
 
-/* ---- Targets ---- */
-
-static bool is_server(const struct schedule *schedule, const struct system_config *system) {
-    return real_server_is(json_get(json_get(schedule->swarm->root, "systems"), system->name));
+/* Faults spare tests, and so do races. */
+void swarm_draw_races(const struct swarm *swarm) {
+    struct draw draw = swarm_topic(swarm, "races");
+    cJSON *system;
+    if (!commands_exist() || !swarm_chance(&draw, 0.35)) {
+        return;
+    }
+    cJSON_ArrayForEach(system, cJSON_GetObjectItemCaseSensitive(swarm->root, "systems")) {
+        cJSON *params = cJSON_GetObjectItemCaseSensitive(system, "params");
+        if (real_program_is_tested(system) && json_get(params, "races") == NULL) {
+            cJSON_AddTrueToObject(params != NULL ? params : cJSON_AddObjectToObject(system, "params"), "races");
+        }
+    }
 }
 
-/* The servers with this number among the scenario's systems of servers. */
-static const struct system_config *find_servers(const struct schedule *schedule, uint64_t number) {
+/* ---- Systems ---- */
+
+/* Goes round the systems of servers, or those of clients if there are none. */
+static const struct system_config *system_of_turn(const struct schedule *schedule, uint64_t turn, uint64_t *laps) {
+    const uint32_t servers = real_server_count(schedule->swarm->root);
+    const uint32_t count = servers > 0 ? servers : schedule->draft->system_count;
     const struct system_config *system = schedule->draft->systems;
-    while (!is_server(schedule, system) || number-- > 0) {
+    *laps = turn / count;
+    for (uint64_t left = turn % count; (servers > 0 && !schedule_is_server(schedule, system)) || left-- > 0;) {
         system++;
     }
     return system;
 }
 
-/* Whether the system's own log, or a client, says who leads it. A client speaks of the first system of servers. */
-static bool has_named_leader(const struct schedule *schedule) {
-    const struct scenario *draft = schedule->draft;
-    bool is_first = schedule->system == find_servers(schedule, 0);
-    for (const struct system_config *it = draft->systems; it < draft->systems + draft->system_count; it++) {
-        const struct command_line *command = commands_of(it->name);
-        if (command != NULL && command->settings.leader != NULL &&
-            (it == schedule->system || (is_first && !is_server(schedule, it)))) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static cJSON *node_of(const struct system_config *system, uint64_t index) {
-    char name[96];
-    snprintf(name, sizeof name, "%s/%u", system->name, (unsigned)index + 1);
-    return cJSON_CreateString(name);
-}
-
-static cJSON *draw_one(struct schedule *schedule) {
-    char name[96];
-    snprintf(name, sizeof name, "%s/leader", schedule->system->name);
-    uint64_t index = draw_below(&schedule->draw, schedule->system->nodes);
-    return swarm_chance(&schedule->draw, 0.75) && has_named_leader(schedule) ? cJSON_CreateString(name)
-                                                                             : node_of(schedule->system, index);
-}
-
-/* A node that is in both groups belongs to the first. */
-static cJSON *draw_groups(struct schedule *schedule, enum fault_aim aim) {
-    const struct scenario *draft = schedule->draft;
-    cJSON *groups = cJSON_CreateArray(), *few = cJSON_CreateArray(), *rest = cJSON_CreateArray();
-    uint64_t rack = draw_below(&schedule->draw, schedule->system->nodes);
-    if (aim != AIM_RACK) {
-        cJSON_AddItemToArray(few, draw_one(schedule));
-    }
-    for (const struct system_config *it = draft->systems; it < draft->systems + draft->system_count; it++) {
-        bool stays = aim == AIM_RACK || (aim == AIM_WITH_CLIENT && !is_server(schedule, it));
-        if (stays && it->nodes > 0) {
-            cJSON_AddItemToArray(few, node_of(it, rack % it->nodes));
-        }
-        if (aim != AIM_FROM_PEERS || is_server(schedule, it)) {
-            cJSON_AddItemToArray(rest, cJSON_CreateString(it->name));
-        }
-    }
-    cJSON_AddItemToArray(groups, few);
-    cJSON_AddItemToArray(groups, rest);
-    return groups;
-}
-
-static cJSON *draw_partition(struct schedule *schedule, enum fault_aim aim) {
-    cJSON *partition = cJSON_CreateObject();
-    if (aim == AIM_ONE) {
-        cJSON_AddItemToObject(partition, "isolate", draw_one(schedule));
-    } else if (aim == AIM_ONE_WAY) {
-        cJSON *way = cJSON_AddObjectToObject(partition, "one-way");
-        bool is_mute = swarm_chance(&schedule->draw, 0.5);
-        cJSON_AddItemToObject(way, is_mute ? "from" : "to", draw_one(schedule));
-        cJSON_AddStringToObject(way, is_mute ? "to" : "from", schedule->system->name);
-    } else {
-        cJSON_AddItemToObject(partition, "groups", draw_groups(schedule, aim));
-    }
-    return partition;
-}
-
-static cJSON *draw_argument(struct schedule *schedule, const struct strike *strike) {
-    if (strike->kind == FAULT_PARTITION) {
-        return draw_partition(schedule, strike->aim);
-    }
-    cJSON *target = strike->aim == AIM_ALL ? cJSON_CreateString(schedule->system->name) : draw_one(schedule);
-    if (strike->kind != FAULT_DEGRADE) {
-        return target;
-    }
-    cJSON *degrade = cJSON_CreateObject();
-    cJSON_AddItemToObject(degrade, "from", target);
-    cJSON_AddNumberToObject(degrade, "loss", (double)draw_between(&schedule->draw, 5, 40) / 100);
-    return degrade;
-}
-
-/* ---- The schedule ---- */
+/* ---- The frame ---- */
 
 /* The scenario's own first fault says when its servers are ready. Without one, the start of its workload does. */
 static sim_time ready_at(const struct swarm *swarm, const cJSON *own_faults) {
+    const struct calm_run *calm = swarm->options->calm;
     const cJSON *fault;
     int64_t first = SIM_NEVER, from = 0;
     cJSON_ArrayForEach(fault, own_faults) {
@@ -158,90 +78,153 @@ static sim_time ready_at(const struct swarm *swarm, const cJSON *own_faults) {
         first = at < first ? at : first;
     }
     json_read_time(json_get(json_get(swarm->root, "workload"), "from"), &from);
-    return first != SIM_NEVER ? first : from + SIM_SECOND;
+    first = first != SIM_NEVER ? first : from + SIM_SECOND;
+    return calm != NULL && calm->ready_at > first ? calm->ready_at : first;
 }
 
-/* Returns the fault's start. The main fault comes early, so that the clients have time to see what it did. */
-static sim_time add_fault(struct schedule *schedule, const struct strike *strike, bool is_main) {
-    int64_t steps = schedule->span / STEP + 1, longest = strike->is_long ? steps : steps / 5 + 1;
-    int64_t length = draw_between(&schedule->draw, longest / (is_main ? 2 : 5) + 1, longest);
-    int64_t latest = (steps - length) / (is_main ? 2 : 1);
-    sim_time start = schedule->begin + draw_between(&schedule->draw, 0, latest) * STEP;
-    cJSON *fault = cJSON_CreateObject();
-    json_set_time(fault, "at", start);
-    json_set_time(fault, "for", length * STEP);
-    cJSON_AddItemToObject(fault, fault_kind_name(strike->kind), draw_argument(schedule, strike));
-    cJSON_AddItemToArray(schedule->faults, fault);
-    return start;
+/* A test brings its own load, and a plan of phases or arrivals has its own length. */
+static bool may_grow(const struct swarm *swarm, const struct scenario *draft) {
+    const cJSON *workload = json_get(swarm->root, "workload");
+    return workload != NULL && draft->phase_count == 0 && draft->workloads[0].ramp_count == 0 &&
+           json_get(json_get(workload, "arrivals"), "trace") == NULL;
 }
 
-static size_t count_strikes(const struct system_config *system) {
-    return system->nodes > 1 ? sizeof strikes / sizeof strikes[0] : ALONE_STRIKES;
-}
-
-/* Every other round has a power failure of all nodes, or a server that is cut off with clients: these two find most. */
-static const struct strike *main_strike(const struct schedule *schedule, uint64_t round) {
-    static const struct strike usual[] = {{FAULT_CRASH, AIM_ALL, false},
-                                          {FAULT_PARTITION, AIM_WITH_CLIENT, true},
-                                          {FAULT_CRASH, AIM_ALL, false},
-                                          {FAULT_PARTITION, AIM_FROM_PEERS, true}};
-    uint64_t turn = round / 2;
-    return round % 2 == 0 ? &strikes[turn % count_strikes(schedule->system)]
-                          : &usual[schedule->system->nodes > 1 ? turn % 4 : 0];
-}
-
-/* Multiplies the load until `end`, so that operations overlap, and a fault strikes while many are in flight. */
-static void add_rush(struct schedule *schedule, sim_time end) {
-    const sim_time length = 600 * SIM_MILLISECOND;
-    cJSON *workload = cJSON_GetObjectItemCaseSensitive(schedule->swarm->root, "workload");
-    const cJSON *arrivals = json_get(workload, "arrivals");
-    bool has_rate = json_get(arrivals, "poisson") != NULL || json_get(arrivals, "uniform") != NULL;
-    if (!has_rate || json_get(arrivals, "ramp") != NULL || json_get(workload, "ramp") != NULL || end < length + STEP) {
-        return;
-    }
-    const sim_time times[] = {end - length - STEP, end - length, end, end + STEP};
-    int64_t factor = draw_between(&schedule->draw, 3, 8);
-    cJSON *ramp = cJSON_AddArrayToObject(workload, "ramp");
-    for (int i = 0; i < 4; i++) {
-        char text[40];
-        cJSON *point = cJSON_CreateArray();
-        units_write_duration(text, sizeof text, times[i]);
-        cJSON_AddItemToArray(point, cJSON_CreateString(text));
-        cJSON_AddItemToArray(point, cJSON_CreateNumber(i == 1 || i == 2 ? (double)factor : 1));
-        cJSON_AddItemToArray(ramp, point);
+static void set_frame(struct rounds *rounds, const cJSON *own_faults) {
+    const struct swarm *swarm = rounds->schedule.swarm;
+    const struct scenario *draft = rounds->schedule.draft;
+    const struct calm_run *calm = swarm->options->calm;
+    const sim_time end = json_get(swarm->root, "workload") != NULL ? draft->workloads[0].until : draft->duration;
+    rounds->begin = ready_at(swarm, own_faults);
+    rounds->begin = rounds->begin < draft->duration ? rounds->begin : draft->duration / 3;
+    rounds->end = end > rounds->begin && end < draft->duration ? end : draft->duration;
+    rounds->schedule.span = (rounds->end - rounds->begin) / 3 * 2; /* the rest is for recovery */
+    rounds->may_grow = may_grow(swarm, draft) && end > rounds->begin;
+    rounds->has_rate = server_load_has_rate(swarm);
+    if (calm != NULL && calm->loaded_cost_per_second > 0) { /* the idle time after the load comes only once, too */
+        const double idle_s = (double)(draft->duration - rounds->end) / SIM_SECOND;
+        rounds->budget = WORK_PER_START * calm->start_cost + idle_s * calm->idle_cost_per_second;
     }
 }
 
-static void add_side_fault(struct schedule *schedule) {
-    const size_t beyond = sizeof strikes_beyond / sizeof strikes_beyond[0];
-    schedule->system = find_servers(schedule, draw_below(&schedule->draw, real_server_count(schedule->swarm->root)));
-    bool is_beyond = schedule->swarm->options->goes_beyond && swarm_chance(&schedule->draw, 0.5);
-    add_fault(schedule,
-              is_beyond ? &strikes_beyond[draw_below(&schedule->draw, beyond)]
-                        : &strikes[draw_below(&schedule->draw, count_strikes(schedule->system))],
-              false);
+/* An outage beyond the scenario's own time needs a lull in the load, and must be cheap while the programs idle. It is
+ * followed by a lull of the same length. */
+static sim_time longest_outage(const struct rounds *rounds, sim_time start) {
+    const sim_time span = rounds->schedule.span;
+    if (!rounds->may_grow) {
+        return rounds->begin + span - start;
+    }
+    if (!rounds->has_rate || rounds->budget <= rounds->cost) {
+        return span;
+    }
+    const double idle = rounds->schedule.swarm->options->calm->idle_cost_per_second + 1;
+    const double affordable = (rounds->budget - rounds->cost) / idle / 2 * SIM_SECOND;
+    const sim_time longest = affordable < (double)LONGEST_OUTAGE ? (sim_time)affordable : LONGEST_OUTAGE;
+    return longest > span ? longest : span;
 }
 
+/* ---- Rounds ---- */
+
+/* Within the round's main fault, on any system. */
+static sim_time add_side_fault(struct schedule *schedule, sim_time start, sim_time end) {
+    uint64_t laps;
+    schedule->system = system_of_turn(schedule, draw_below(&schedule->draw, UINT32_MAX), &laps);
+    const sim_time at = start + draw_between(&schedule->draw, 0, (end - start) / SIM_MILLISECOND) * SIM_MILLISECOND;
+    const sim_time room = schedule->longest - (at - start);
+    schedule->longest = room < schedule->span / 2 ? room : schedule->span / 2;
+    if (schedule->longest < SIM_MILLISECOND) {
+        return end;
+    }
+    const bool is_beyond = schedule->swarm->options->goes_beyond && schedule_is_server(schedule, schedule->system) &&
+                           swarm_chance(&schedule->draw, 0.5);
+    const sim_time side_end = move_add(schedule, is_beyond ? move_draw_beyond(schedule) : move_draw(schedule), at);
+    return side_end > end ? side_end : end;
+}
+
+static void add_cost(struct rounds *rounds, sim_time length, double more_load_s) {
+    const struct calm_run *calm = rounds->schedule.swarm->options->calm;
+    if (rounds->budget > 0) {
+        const double seconds = (double)length / SIM_SECOND, idle = calm->idle_cost_per_second;
+        rounds->cost += seconds * calm->loaded_cost_per_second + more_load_s * (calm->loaded_cost_per_second - idle);
+    }
+}
+
+/* Retries back off, so the programs get as long to recover as the faults have lasted. Returns the round's end. */
+static sim_time add_round(struct rounds *rounds, const struct move *move, sim_time start) {
+    struct schedule *schedule = &rounds->schedule;
+    schedule->round++;
+    schedule->longest = longest_outage(rounds, start);
+    sim_time end = move_add(schedule, move, start);
+    if (rounds->has_side_faults && swarm_chance(&schedule->draw, 0.6)) {
+        end = add_side_fault(schedule, start, end);
+    }
+    const sim_time next = end + (end - start) + RECOVERY;
+    double more_load_s = 0;
+    if (rounds->has_rate && swarm_chance(&schedule->draw, 0.6)) {
+        more_load_s += server_load_add_rush(schedule, start);
+    }
+    if (rounds->has_rate && rounds->may_grow) {
+        more_load_s -= server_load_add_lull(schedule, start + schedule->span + REAL_SERVER_LEAD, end - SIM_SECOND);
+        more_load_s -= server_load_add_lull(schedule, end + AFTERMATH, next - RECOVERY);
+    }
+    add_cost(rounds, next - start, more_load_s);
+    return next;
+}
+
+static bool has_next_round(const struct rounds *rounds, sim_time start) {
+    const struct schedule *schedule = &rounds->schedule;
+    if (schedule->round == REAL_SERVER_MOST_ROUNDS) {
+        return false;
+    }
+    if (start + SIM_SECOND < rounds->begin + schedule->span) {
+        return true;
+    }
+    return rounds->may_grow && (rounds->budget > 0 ? rounds->cost < rounds->budget : schedule->round < USUAL_ROUNDS);
+}
+
+static const struct move *next_move(struct rounds *rounds) {
+    struct schedule *schedule = &rounds->schedule;
+    schedule->system = rounds->struck;
+    return rounds->moves[0] != NULL ? rounds->moves[draw_below(&schedule->draw, 2)] : move_draw(schedule);
+}
+
+/* The load and the run go on for longer by the same time. A longer run has a longer quiet period before its final
+ * reads. */
+static void grow(const struct rounds *rounds, sim_time until) {
+    const struct scenario *draft = rounds->schedule.draft;
+    cJSON *root = rounds->schedule.swarm->root;
+    assert(rounds->may_grow && until > rounds->end);
+    sim_time duration = draft->duration + (until - rounds->end);
+    while (workload_usual_end(&draft->workloads[0], duration) < until) {
+        duration += SIM_SECOND;
+    }
+    json_set_time(root, "duration", duration);
+    json_set_time(cJSON_GetObjectItemCaseSensitive(root, "workload"), "until", until);
+}
+
+/* A later fault may cure what an earlier one has broken, as a restart cures a hang. So half of the seeds strike only
+ * one system, and half have only two kinds of rounds after the first. */
 void swarm_draw_server_faults(struct swarm *swarm, const struct scenario *draft) {
+    struct rounds rounds = {.schedule = {.swarm = swarm, .draft = draft, .draw = swarm_topic(swarm, "servers")}};
+    struct schedule *schedule = &rounds.schedule;
     cJSON *own = cJSON_DetachItemFromObjectCaseSensitive(swarm->root, "faults");
-    struct schedule schedule = {.swarm = swarm,
-                                .draft = draft,
-                                .draw = swarm_topic(swarm, "servers"),
-                                .faults = cJSON_AddArrayToObject(swarm->root, "faults"),
-                                .begin = ready_at(swarm, own)};
+    schedule->faults = cJSON_AddArrayToObject(swarm->root, "faults");
+    set_frame(&rounds, own);
     cJSON_Delete(own);
-    int64_t end = draft->duration;
-    json_read_time(json_get(json_get(swarm->root, "workload"), "until"), &end);
-    schedule.begin = schedule.begin < draft->duration ? schedule.begin : draft->duration / 3;
-    end = end > schedule.begin && end < draft->duration ? end : draft->duration;
-    schedule.span = (end - schedule.begin) / 3 * 2;          /* the rest is for recovery */
-    const uint64_t systems = real_server_count(swarm->root); /* in each round of seeds, each has its turn */
-    schedule.system = find_servers(&schedule, (swarm->seed - 1) % systems);
-    sim_time start = add_fault(&schedule, main_strike(&schedule, (swarm->seed - 1) / systems + 1), true);
-    if (swarm_chance(&schedule.draw, 0.6)) {
-        add_rush(&schedule, start);
+    server_load_vary(swarm, draft);
+    uint64_t laps;
+    schedule->system = rounds.struck = system_of_turn(schedule, swarm->seed - 1, &laps);
+    rounds.has_side_faults = swarm_chance(&schedule->draw, 0.5) || swarm->options->goes_beyond;
+    if (swarm_chance(&schedule->draw, 0.5)) {
+        rounds.moves[0] = move_draw(schedule);
+        rounds.moves[1] = move_draw(schedule);
     }
-    for (int64_t left = draw_between(&schedule.draw, swarm->options->goes_beyond, 2); left > 0; left--) {
-        add_side_fault(&schedule);
+    const sim_time latest = rounds.may_grow && schedule->span > 4 * SIM_SECOND ? SIM_SECOND : schedule->span / 4;
+    const sim_time start = rounds.begin + draw_between(&schedule->draw, 0, latest / SIM_MILLISECOND) * SIM_MILLISECOND;
+    sim_time next = add_round(&rounds, move_of_turn(schedule, laps + 1), start);
+    while (has_next_round(&rounds, next)) {
+        next = add_round(&rounds, next_move(&rounds), next);
+    }
+    if (rounds.may_grow && next > rounds.end) {
+        grow(&rounds, next);
     }
 }

@@ -54,6 +54,12 @@ void shrink_cut_off(struct shrink *shrink);
 /* The first, large steps for real servers: fewer faults, less time between events, and less load. */
 void shrink_servers(struct shrink *shrink);
 
+/* A hunt puts several rounds of faults into one run of real servers. Looks for one that fails alone. */
+void shrink_rounds(struct shrink *shrink);
+void shrink_races(struct shrink *shrink); /* tries programs with their threads in the usual order */
+/* Makes everything from the time `end` on happen earlier by `length`. */
+void shrink_remove_time(cJSON *root, sim_time end, sim_time length);
+
 /* Removes all occurrences of a fault at once, fault by fault. */
 void shrink_fault_origins(struct shrink *shrink);
 

@@ -58,10 +58,9 @@ static void advance(cJSON *item, sim_time from, sim_time by) {
     }
 }
 
-/* Removes the time `length` before the mark `end`: everything from there on happens earlier. */
-static bool try_without_time(struct shrink *shrink, sim_time end, sim_time length) {
-    cJSON *candidate = shrink_copy(shrink), *workload = get(candidate, "workload"), *item;
-    cJSON_ArrayForEach(item, get(candidate, "faults")) {
+void shrink_remove_time(cJSON *root, sim_time end, sim_time length) {
+    cJSON *workload = get(root, "workload"), *item;
+    cJSON_ArrayForEach(item, get(root, "faults")) {
         sim_time at = time_of(get(item, "at"), 0);
         if (at < end) {
             advance(get(item, "for"), end - at, length);
@@ -73,7 +72,12 @@ static bool try_without_time(struct shrink *shrink, sim_time end, sim_time lengt
     }
     advance(get(workload, "from"), end, length);
     advance(get(workload, "until"), end, length);
-    advance(get(candidate, "duration"), end, length);
+    advance(get(root, "duration"), end, length);
+}
+
+static bool try_without_time(struct shrink *shrink, sim_time end, sim_time length) {
+    cJSON *candidate = shrink_copy(shrink);
+    shrink_remove_time(candidate, end, length);
     return shrink_try(shrink, candidate);
 }
 
@@ -128,14 +132,40 @@ static bool try_half_rate(struct shrink *shrink) {
     return shrink_try(shrink, candidate);
 }
 
+/* ---- Races ---- */
+
+/* `only`: the index of a system; -1: all. */
+static bool try_without_races(struct shrink *shrink, int only) {
+    cJSON *candidate = shrink_copy(shrink), *system;
+    int index = 0;
+    cJSON_ArrayForEach(system, get(candidate, "systems")) {
+        if (only < 0 || only == index++) {
+            cJSON_DeleteItemFromObjectCaseSensitive(get(system, "params"), "races");
+        }
+    }
+    return shrink_try(shrink, candidate);
+}
+
+void shrink_races(struct shrink *shrink) {
+    const int count = cJSON_GetArraySize(get(shrink->best, "systems"));
+    if (try_without_races(shrink, -1) || count == 1) {
+        return;
+    }
+    for (int i = 0; i < count; i++) {
+        try_without_races(shrink, i);
+    }
+}
+
 void shrink_servers(struct shrink *shrink) {
-    /* These steps leave the run without faults as it was, so it need not be tried again. */
+    /* These steps add nothing to the run without faults, so it need not be tried again. */
     bool blames_faults = shrink->blames_faults;
     shrink->blames_faults = false;
     shrink_cut_off(shrink);
     shrink->progress.step = "faults";
+    shrink_rounds(shrink);
     shrink_fault_count(shrink);
     shrink_cut_off(shrink);
+    shrink_races(shrink);
     shrink->blames_faults = blames_faults;
     shrink->progress.step = "load";
     try_without_ramp(shrink);

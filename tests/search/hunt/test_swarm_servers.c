@@ -3,14 +3,16 @@
 
 #include "models/program/model.h"
 #include "sim/process/commands.h"
+#include "sim/search/hunt/calm_run.h"
 #include "sim/search/hunt/swarm.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 static const struct model *const programs[] = {&program_model};
 static const struct model_list models = {.models = programs, .count = 1};
 
-static struct scenario *draw(uint32_t servers, uint64_t seed, bool goes_beyond) {
+static struct scenario *draw_after(const struct calm_run *calm, uint32_t servers, uint64_t seed, bool goes_beyond) {
     struct text text = {0}, errors = {0};
     text_add(&text,
              "{\"title\": \"Servers\", \"duration\": \"30s\", \"systems\": {"
@@ -20,7 +22,8 @@ static struct scenario *draw(uint32_t servers, uint64_t seed, bool goes_beyond) 
              "\"24s\"},"
              "\"faults\": [{\"at\": \"6s\", \"crash\": \"db\"}], \"expect\": [{\"check\": \"linearizable\"}]}",
              servers);
-    struct swarm_options options = {.models = &models, .scenario = text.bytes, .goes_beyond = goes_beyond};
+    struct swarm_options options = {
+        .models = &models, .scenario = text.bytes, .goes_beyond = goes_beyond, .calm = calm};
     struct scenario *scenario = swarm_draw(&options, seed, &errors);
     ck_assert_msg(scenario != NULL, "%s", errors.bytes);
     text_free(&text);
@@ -28,25 +31,96 @@ static struct scenario *draw(uint32_t servers, uint64_t seed, bool goes_beyond) 
     return scenario;
 }
 
-static bool is_beyond(enum fault_kind kind) {
-    return kind == FAULT_LYING_SYNC || kind == FAULT_FULL_DISK || kind == FAULT_LOSE_DISK;
+static struct scenario *draw(uint32_t servers, uint64_t seed, bool goes_beyond) {
+    return draw_after(NULL, servers, seed, goes_beyond);
 }
 
-/* From the scenario's first fault, two thirds of the time until the load ends. */
+/* A start costs as much as 5 s of load, and idling is nearly free. The servers sync and send, but never rename. */
+static const struct calm_run cheap = {
+    .ready_at = SIM_SECOND,
+    .start_cost = 5000,
+    .loaded_cost_per_second = 1000,
+    .idle_cost_per_second = 10,
+    .systems = {{.at_start = {[CALL_SYNC] = 8}, .per_second = {[CALL_SYNC] = 20, [CALL_SEND] = 100}}}};
+
+static bool is_beyond(enum fault_kind kind) {
+    return kind == FAULT_LYING_SYNC || kind == FAULT_FULL_DISK || kind == FAULT_LOSE_DISK || kind == FAULT_DISK_ERROR;
+}
+
+static sim_time end_of(const struct fault_config *fault) {
+    const sim_time last_start = fault->at + fault->on.within + (fault->count > 0 ? fault->count - 1 : 0) * fault->every;
+    return last_start + (fault->length != SIM_NEVER ? fault->length : 0);
+}
+
+/* The scenario's first fault is at 6 s, and its load ends 6 s before its end. */
 START_TEST(faults_come_when_servers_are_ready_and_leave_time_to_recover) {
     uint32_t beyond = 0;
     for (uint64_t seed = 1; seed <= 200; seed++) {
-        struct scenario *scenario = draw(_i == 0 ? 1 : 3, seed, _i == 2);
-        ck_assert_int_eq(scenario->duration, 30 * SIM_SECOND);
-        ck_assert(scenario->fault_count >= 1 && scenario->fault_count <= 3);
+        struct scenario *scenario = draw_after(_i > 0 ? &cheap : NULL, _i < 2 ? 1 : 3, seed, _i == 3);
+        const sim_time until = scenario->workloads[0].until;
+        ck_assert_int_ge(until, 24 * SIM_SECOND);
+        ck_assert_int_eq(scenario->duration - until, 6 * SIM_SECOND);
         for (const struct fault_config *it = scenario->faults; it < scenario->faults + scenario->fault_count; it++) {
             ck_assert_int_ge(it->at, 6 * SIM_SECOND);
-            ck_assert_int_le(it->at + it->length, 18010 * SIM_MILLISECOND);
+            ck_assert_int_ge(until - end_of(it), it->length != SIM_NEVER ? it->length : SIM_SECOND);
             beyond += is_beyond(it->kind);
         }
         scenario_free(scenario);
     }
-    ck_assert(_i == 2 ? beyond > 100 : beyond == 0);
+    ck_assert(_i == 3 ? beyond > 100 : beyond == 0);
+}
+END_TEST
+
+static long count_rounds(const struct calm_run *calm) {
+    long count = 0;
+    for (uint64_t seed = 1; seed <= 40; seed++) {
+        struct scenario *scenario = draw_after(calm, 3, seed, false);
+        count += strtol(scenario->faults[scenario->fault_count - 1].name + strlen("round-"), NULL, 10);
+        scenario_free(scenario);
+    }
+    return count;
+}
+
+START_TEST(a_costly_start_is_followed_by_more_rounds) {
+    struct calm_run costly = cheap;
+    costly.start_cost *= 3;
+    ck_assert_int_gt(count_rounds(&costly), 2 * count_rounds(&cheap));
+}
+END_TEST
+
+START_TEST(outages_last_from_milliseconds_to_minutes_if_idling_is_cheap) {
+    struct calm_run calm = cheap;
+    calm.idle_cost_per_second = _i == 0 ? 10 : 1000;
+    sim_time shortest = SIM_NEVER, longest = 0;
+    for (uint64_t seed = 1; seed <= 60; seed++) {
+        struct scenario *scenario = draw_after(&calm, 3, seed, false);
+        for (const struct fault_config *it = scenario->faults; it < scenario->faults + scenario->fault_count; it++) {
+            if (it->kind == FAULT_CRASH) {
+                shortest = it->length < shortest ? it->length : shortest;
+                longest = it->length > longest ? it->length : longest;
+            }
+        }
+        scenario_free(scenario);
+    }
+    ck_assert_int_lt(shortest, 10 * SIM_MILLISECOND);
+    /* The rounds may cost 8 starts and the 6 s after the load, and an outage is followed by as much time. */
+    ck_assert(_i == 0 ? longest > 120 * SIM_SECOND : longest <= (8 * 5 + 6) / 2 * SIM_SECOND);
+}
+END_TEST
+
+START_TEST(faults_wait_only_for_calls_that_occur_and_clients_never_go_down) {
+    uint32_t aimed[CALL_KIND_COUNT] = {0}, paused_clients = 0;
+    for (uint64_t seed = 1; seed <= 60; seed++) {
+        struct scenario *scenario = draw_after(&cheap, 3, seed, false);
+        for (const struct fault_config *it = scenario->faults; it < scenario->faults + scenario->fault_count; it++) {
+            const bool is_on_client = it->targets.count > 0 && it->targets.members[0].system == 1;
+            ck_assert(!is_on_client || it->kind == FAULT_PAUSE);
+            paused_clients += is_on_client;
+            aimed[it->on.call] += it->on.is_call;
+        }
+        scenario_free(scenario);
+    }
+    ck_assert(aimed[CALL_SYNC] > 10 && aimed[CALL_SEND] > 10 && aimed[CALL_RENAME] == 0 && paused_clients > 10);
 }
 END_TEST
 
@@ -90,7 +164,10 @@ END_TEST
 static Suite *make_suite(void) {
     Suite *suite = suite_create("faults for real servers");
     TCase *cases = tcase_create("drawn");
-    tcase_add_loop_test(cases, faults_come_when_servers_are_ready_and_leave_time_to_recover, 0, 3);
+    tcase_add_loop_test(cases, faults_come_when_servers_are_ready_and_leave_time_to_recover, 0, 4);
+    tcase_add_test(cases, a_costly_start_is_followed_by_more_rounds);
+    tcase_add_loop_test(cases, outages_last_from_milliseconds_to_minutes_if_idling_is_cheap, 0, 2);
+    tcase_add_test(cases, faults_wait_only_for_calls_that_occur_and_clients_never_go_down);
     tcase_add_test(cases, any_four_seeds_have_a_power_failure_and_a_long_partition);
     tcase_add_test(cases, faults_aim_at_the_leader_only_if_a_program_names_it);
     suite_add_tcase(suite, cases);

@@ -1,0 +1,44 @@
+/* Shared by the parts that draw a scenario with real servers: swarm_servers.c lays out its rounds,
+ * swarm_servers_moves.c draws the faults of one round, and swarm_servers_load.c varies the load. */
+#ifndef SIM_SEARCH_HUNT_SWARM_SERVERS_H
+#define SIM_SEARCH_HUNT_SWARM_SERVERS_H
+
+#include "sim/search/hunt/calm_run.h"
+#include "sim/search/hunt/swarm_internal.h"
+
+struct schedule {
+    const struct swarm *swarm;
+    const struct scenario *draft;
+    struct draw draw;
+    cJSON *faults;
+    sim_time span;    /* of the scenario's own time for faults; half of it is taken to be enough for a failover */
+    sim_time longest; /* of an outage that begins now */
+    uint32_t round;   /* from 1 */
+    const struct system_config *system; /* of the fault that is being drawn */
+};
+
+/* ---- swarm_servers_moves.c ---- */
+
+/* One fault, or two that belong together. */
+struct move;
+
+bool schedule_is_server(const struct schedule *schedule, const struct system_config *system);
+/* These suit the schedule's system. Consecutive turns, from 1, go through all moves. */
+const struct move *move_of_turn(const struct schedule *schedule, uint64_t turn);
+const struct move *move_draw(struct schedule *schedule);
+const struct move *move_draw_beyond(struct schedule *schedule); /* a correct server need not survive it */
+/* Adds the move's faults, which begin at `start`. Returns when the last of them ends at the latest: no more than
+ * `longest` later. */
+sim_time move_add(struct schedule *schedule, const struct move *move, sim_time start);
+
+/* ---- swarm_servers_load.c ---- */
+
+void server_load_vary(const struct swarm *swarm, const struct scenario *draft);
+bool server_load_has_rate(
+    const struct swarm *swarm); /* which the next two may change; call them in the order of time */
+/* Multiplies the load around the time `at`. Returns how many seconds of the usual load that adds. */
+double server_load_add_rush(struct schedule *schedule, sim_time at);
+/* Nearly stops the load. Returns how many seconds of it that saves. */
+double server_load_add_lull(const struct schedule *schedule, sim_time from, sim_time until);
+
+#endif

@@ -1,0 +1,426 @@
+/* The faults of one round for real servers: a single fault, a pair, a flurry of short ones, or one that waits for a
+ * system call. */
+#include "sim/process/commands.h"
+#include "sim/scenario/real_server.h"
+#include "sim/search/hunt/swarm_servers.h"
+
+#include <assert.h>
+#include <stdio.h>
+
+enum fault_aim {
+    AIM_ALL,         /* all nodes of the system */
+    AIM_ONE,         /* one server; usually the leader, if the programs name it */
+    AIM_CLIENT,      /* one client, whatever the system */
+    AIM_WITH_CLIENT, /* partitions only: one server and one client stay together */
+    AIM_RACK,        /* partitions only: the nodes with one number in all systems stay together */
+    AIM_FROM_PEERS,  /* partitions only: one server loses the other servers, but all clients reach it */
+    AIM_ONE_WAY,     /* partitions only: one server cannot send to its peers, or cannot hear them */
+};
+
+enum move_form {
+    FORM_SINGLE,
+    FORM_ENDS_IN_CRASH, /* the node goes down just before the fault would end */
+    FORM_TWICE,         /* the node goes down again at a system call of its recovery */
+    FORM_FLURRY,        /* many short ones, on random nodes */
+    FORM_AT_CALL        /* the kind of fault is drawn with the call */
+};
+
+enum move_length {
+    LENGTH_BLINK,    /* milliseconds, below most timeouts */
+    LENGTH_SHORT,    /* up to a fifth of the span */
+    LENGTH_FAILOVER, /* at least half of the span */
+    LENGTH_VAST,     /* up to minutes, so that retries give up and caches expire */
+    LENGTH_COUNT
+};
+
+struct move {
+    enum fault_kind kind;
+    enum fault_aim aim;
+    enum move_length length; /* in half of the cases; otherwise any */
+    enum move_form form;
+    bool needs_peers;
+};
+
+static const struct move moves[] = {
+    {FAULT_CRASH, AIM_ALL, LENGTH_SHORT, FORM_AT_CALL, false},
+    {FAULT_PAUSE, AIM_ONE, LENGTH_FAILOVER, FORM_SINGLE, false},
+    {FAULT_STALL_DISK, AIM_ONE, LENGTH_SHORT, FORM_ENDS_IN_CRASH, false},
+    {FAULT_KILL_PROCESS, AIM_ALL, LENGTH_SHORT, FORM_SINGLE, false},
+    {FAULT_PARTITION, AIM_ONE, LENGTH_FAILOVER, FORM_SINGLE, false},
+    {FAULT_RESET_CONNECTION, AIM_ONE, LENGTH_SHORT, FORM_FLURRY, false},
+    {FAULT_TORN_WRITE, AIM_ALL, LENGTH_SHORT, FORM_SINGLE, false},
+    {FAULT_PAUSE, AIM_CLIENT, LENGTH_SHORT, FORM_FLURRY, false},
+    {FAULT_STALL_DISK, AIM_ONE, LENGTH_FAILOVER, FORM_SINGLE, false},
+    {FAULT_PAUSE, AIM_ONE, LENGTH_SHORT, FORM_ENDS_IN_CRASH, false},
+    {FAULT_CRASH, AIM_ONE, LENGTH_FAILOVER, FORM_SINGLE, false},
+    {FAULT_CRASH, AIM_ONE, LENGTH_SHORT, FORM_AT_CALL, false},
+    {FAULT_DEGRADE, AIM_ALL, LENGTH_FAILOVER, FORM_SINGLE, false},
+    {FAULT_KILL_PROCESS, AIM_ONE, LENGTH_FAILOVER, FORM_SINGLE, false},
+    {FAULT_CRASH, AIM_ALL, LENGTH_SHORT, FORM_TWICE, false},
+    {FAULT_SLOW_DISK, AIM_ONE, LENGTH_SHORT, FORM_ENDS_IN_CRASH, false},
+    {FAULT_STOP_PROCESS, AIM_ONE, LENGTH_SHORT, FORM_SINGLE, false},
+    {FAULT_PAUSE, AIM_CLIENT, LENGTH_FAILOVER, FORM_SINGLE, false},
+    {FAULT_PARTITION, AIM_ONE, LENGTH_FAILOVER, FORM_ENDS_IN_CRASH, false},
+    {FAULT_PAUSE, AIM_ONE, LENGTH_SHORT, FORM_FLURRY, false},
+    {FAULT_SLOW_DISK, AIM_ALL, LENGTH_FAILOVER, FORM_SINGLE, false},
+    {FAULT_CRASH, AIM_ONE, LENGTH_SHORT, FORM_AT_CALL, false},
+    {FAULT_CRASH, AIM_ALL, LENGTH_SHORT, FORM_SINGLE, false},
+    {FAULT_PARTITION, AIM_WITH_CLIENT, LENGTH_FAILOVER, FORM_SINGLE, true},
+    {FAULT_PARTITION, AIM_RACK, LENGTH_FAILOVER, FORM_SINGLE, true},
+    {FAULT_PARTITION, AIM_FROM_PEERS, LENGTH_FAILOVER, FORM_SINGLE, true},
+    {FAULT_TORN_WRITE, AIM_ONE, LENGTH_SHORT, FORM_SINGLE, true},
+    {FAULT_PARTITION, AIM_ONE_WAY, LENGTH_FAILOVER, FORM_SINGLE, true},
+};
+enum { MOVE_COUNT = sizeof moves / sizeof moves[0] };
+
+/* A power failure of all nodes, and a server that is cut off with clients, find most. They keep their length. */
+static const struct move usual_moves[] = {{FAULT_CRASH, AIM_ALL, LENGTH_SHORT, FORM_SINGLE, false},
+                                          {FAULT_PARTITION, AIM_WITH_CLIENT, LENGTH_FAILOVER, FORM_SINGLE, true},
+                                          {FAULT_CRASH, AIM_ALL, LENGTH_SHORT, FORM_SINGLE, false},
+                                          {FAULT_PARTITION, AIM_FROM_PEERS, LENGTH_FAILOVER, FORM_SINGLE, true}};
+enum { USUAL_COUNT = sizeof usual_moves / sizeof usual_moves[0] };
+
+static const struct move moves_beyond[] = {{FAULT_LYING_SYNC, AIM_ONE, LENGTH_FAILOVER, FORM_SINGLE, false},
+                                           {FAULT_FULL_DISK, AIM_ONE, LENGTH_FAILOVER, FORM_SINGLE, false},
+                                           {FAULT_LOSE_DISK, AIM_ONE, LENGTH_SHORT, FORM_SINGLE, false},
+                                           {FAULT_DISK_ERROR, AIM_ONE, LENGTH_BLINK, FORM_SINGLE, false},
+                                           {FAULT_DISK_ERROR, AIM_ONE, LENGTH_BLINK, FORM_AT_CALL, false}};
+
+/* ---- Systems ---- */
+
+bool schedule_is_server(const struct schedule *schedule, const struct system_config *system) {
+    return real_server_is(json_get(json_get(schedule->swarm->root, "systems"), system->name));
+}
+
+static bool is_client(const struct schedule *schedule, const struct system_config *system) {
+    return real_client_is(json_get(json_get(schedule->swarm->root, "systems"), system->name));
+}
+
+/* The first system that passes the test; NULL: none. */
+static const struct system_config *find_system(const struct schedule *schedule,
+                                               bool (*test)(const struct schedule *, const struct system_config *)) {
+    for (uint32_t i = 0; i < schedule->draft->system_count; i++) {
+        if (test(schedule, &schedule->draft->systems[i])) {
+            return &schedule->draft->systems[i];
+        }
+    }
+    return NULL;
+}
+
+/* NULL: its calls are unknown. */
+static const struct calm_system *calm_of(const struct schedule *schedule) {
+    const struct calm_run *calm = schedule->swarm->options->calm;
+    const ptrdiff_t index = schedule->system - schedule->draft->systems;
+    return calm != NULL && index < CALM_MOST_SYSTEMS ? &calm->systems[index] : NULL;
+}
+
+static bool has_calls(const double counts[CALL_KIND_COUNT]) {
+    return counts[CALL_SYNC] + counts[CALL_RENAME] + counts[CALL_SEND] + counts[CALL_WRITE] > 0;
+}
+
+static bool uses_disk(const struct calm_system *calm) {
+    return calm->at_start[CALL_SYNC] + calm->at_start[CALL_WRITE] + calm->per_second[CALL_SYNC] +
+               calm->per_second[CALL_WRITE] >
+           0;
+}
+
+/* ---- Choosing a move ---- */
+
+/* A client stands for the outside world, so it never goes down. */
+static bool suits(const struct schedule *schedule, const struct move *move) {
+    const struct calm_system *calm = calm_of(schedule);
+    const bool is_on_disk = fault_kinds[move->kind].acts_on == FAULT_ON_DISKS;
+    if (move->aim == AIM_CLIENT) {
+        return find_system(schedule, is_client) != NULL;
+    }
+    if (!schedule_is_server(schedule, schedule->system)) {
+        return !is_on_disk && !fault_harms(move->kind, HARM_DOWN) && move->form != FORM_ENDS_IN_CRASH &&
+               !move->needs_peers;
+    }
+    if (move->form == FORM_AT_CALL || move->form == FORM_TWICE) {
+        return calm != NULL && has_calls(move->form == FORM_TWICE ? calm->at_start : calm->per_second);
+    }
+    return (!move->needs_peers || schedule->system->nodes > 1) && (!is_on_disk || calm == NULL || uses_disk(calm));
+}
+
+/* Goes round the moves that suit. A pause suits every system. */
+static const struct move *suitable(const struct schedule *schedule, uint64_t number) {
+    const struct move *found[MOVE_COUNT];
+    size_t count = 0;
+    for (size_t i = 0; i < MOVE_COUNT; i++) {
+        if (suits(schedule, &moves[i])) {
+            found[count++] = &moves[i];
+        }
+    }
+    assert(count > 0);
+    return found[number % count];
+}
+
+const struct move *move_of_turn(const struct schedule *schedule, uint64_t turn) {
+    const struct move *usual = &usual_moves[turn / 2 % USUAL_COUNT];
+    if (turn % 2 == 0) {
+        return suitable(schedule, turn / 2 - 1);
+    }
+    /* Without peers, the turns of the partitions go to the other moves, from the last one back. */
+    return suits(schedule, usual) ? usual : suitable(schedule, UINT32_MAX - turn / 4);
+}
+
+const struct move *move_draw(struct schedule *schedule) {
+    return suitable(schedule, draw_below(&schedule->draw, UINT32_MAX));
+}
+
+const struct move *move_draw_beyond(struct schedule *schedule) {
+    const size_t count = sizeof moves_beyond / sizeof moves_beyond[0];
+    const struct calm_system *calm = calm_of(schedule);
+    const bool has_syncs = calm != NULL && calm->per_second[CALL_SYNC] > 0; /* for the last of these moves */
+    return &moves_beyond[draw_below(&schedule->draw, has_syncs ? count : count - 1)];
+}
+
+/* ---- Targets ---- */
+
+/* Whether the system's own log, or a client, says who leads it. A client speaks of the first system of servers. */
+static bool has_named_leader(const struct schedule *schedule) {
+    const struct scenario *draft = schedule->draft;
+    if (!schedule_is_server(schedule, schedule->system)) {
+        return false;
+    }
+    bool is_first = schedule->system == find_system(schedule, schedule_is_server);
+    for (const struct system_config *it = draft->systems; it < draft->systems + draft->system_count; it++) {
+        const struct command_line *command = commands_of(it->name);
+        if (command != NULL && command->settings.leader != NULL &&
+            (it == schedule->system || (is_first && !schedule_is_server(schedule, it)))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static cJSON *node_of(const struct system_config *system, uint64_t index) {
+    char name[96];
+    snprintf(name, sizeof name, "%s/%u", system->name, (unsigned)index + 1);
+    return cJSON_CreateString(name);
+}
+
+static cJSON *draw_one(struct schedule *schedule) {
+    char name[96];
+    snprintf(name, sizeof name, "%s/leader", schedule->system->name);
+    uint64_t index = draw_below(&schedule->draw, schedule->system->nodes);
+    return swarm_chance(&schedule->draw, 0.75) && has_named_leader(schedule) ? cJSON_CreateString(name)
+                                                                             : node_of(schedule->system, index);
+}
+
+/* A node that is in both groups belongs to the first. */
+static cJSON *draw_groups(struct schedule *schedule, enum fault_aim aim) {
+    const struct scenario *draft = schedule->draft;
+    cJSON *groups = cJSON_CreateArray(), *few = cJSON_CreateArray(), *rest = cJSON_CreateArray();
+    uint64_t rack = draw_below(&schedule->draw, schedule->system->nodes);
+    if (aim != AIM_RACK) {
+        cJSON_AddItemToArray(few, draw_one(schedule));
+    }
+    for (const struct system_config *it = draft->systems; it < draft->systems + draft->system_count; it++) {
+        bool stays = aim == AIM_RACK || (aim == AIM_WITH_CLIENT && !schedule_is_server(schedule, it));
+        if (stays && it->nodes > 0) {
+            cJSON_AddItemToArray(few, node_of(it, rack % it->nodes));
+        }
+        if (aim != AIM_FROM_PEERS || schedule_is_server(schedule, it)) {
+            cJSON_AddItemToArray(rest, cJSON_CreateString(it->name));
+        }
+    }
+    cJSON_AddItemToArray(groups, few);
+    cJSON_AddItemToArray(groups, rest);
+    return groups;
+}
+
+static cJSON *draw_partition(struct schedule *schedule, enum fault_aim aim) {
+    cJSON *partition = cJSON_CreateObject();
+    if (aim == AIM_ONE) {
+        cJSON_AddItemToObject(partition, "isolate", draw_one(schedule));
+    } else if (aim == AIM_ONE_WAY) {
+        cJSON *way = cJSON_AddObjectToObject(partition, "one-way");
+        bool is_mute = swarm_chance(&schedule->draw, 0.5);
+        cJSON_AddItemToObject(way, is_mute ? "from" : "to", draw_one(schedule));
+        cJSON_AddStringToObject(way, is_mute ? "to" : "from", schedule->system->name);
+    } else {
+        cJSON_AddItemToObject(partition, "groups", draw_groups(schedule, aim));
+    }
+    return partition;
+}
+
+static cJSON *draw_target(struct schedule *schedule, enum fault_aim aim) {
+    return aim == AIM_ALL ? cJSON_CreateString(schedule->system->name) : draw_one(schedule);
+}
+
+/* Takes over the target. */
+static cJSON *argument_of(struct schedule *schedule, enum fault_kind kind, cJSON *target) {
+    if (kind != FAULT_PARTITION && kind != FAULT_DEGRADE && kind != FAULT_SLOW_DISK) {
+        return target;
+    }
+    cJSON *argument = cJSON_CreateObject();
+    if (kind == FAULT_PARTITION) {
+        cJSON_AddItemToObject(argument, "isolate", target);
+    } else if (kind == FAULT_DEGRADE) {
+        cJSON_AddItemToObject(argument, "from", target);
+        cJSON_AddNumberToObject(argument, "loss", (double)draw_between(&schedule->draw, 5, 40) / 100);
+    } else {
+        cJSON_AddItemToObject(argument, "of", target);
+        cJSON_AddNumberToObject(argument, "times", swarm_round(swarm_log_uniform(&schedule->draw, 5, 500)));
+    }
+    return argument;
+}
+
+/* ---- Times ---- */
+
+/* Log-uniform, in whole milliseconds, and at least one. */
+static sim_time draw_time(struct schedule *schedule, sim_time least, sim_time most) {
+    most = most > SIM_MILLISECOND ? most : SIM_MILLISECOND;
+    least = least < SIM_MILLISECOND ? SIM_MILLISECOND : least < most ? least : most;
+    const sim_time time = (sim_time)swarm_log_uniform(&schedule->draw, (double)least, (double)most);
+    return time > SIM_MILLISECOND ? time / SIM_MILLISECOND * SIM_MILLISECOND : SIM_MILLISECOND;
+}
+
+static sim_time draw_length(struct schedule *schedule, enum move_length length, sim_time most) {
+    const sim_time blink = 300 * SIM_MILLISECOND, span = schedule->span;
+    const sim_time limits[LENGTH_COUNT][2] = {[LENGTH_BLINK] = {SIM_MILLISECOND, blink},
+                                              [LENGTH_SHORT] = {blink, span / 5 > 2 * blink ? span / 5 : 2 * blink},
+                                              [LENGTH_FAILOVER] = {span / 2, span},
+                                              [LENGTH_VAST] = {span, most}};
+    return draw_time(schedule, limits[length][0], limits[length][1] < most ? limits[length][1] : most);
+}
+
+/* ---- Faults ---- */
+
+static cJSON *add_fault(struct schedule *schedule, enum fault_kind kind, cJSON *argument, sim_time at,
+                        sim_time length) {
+    char name[64];
+    cJSON *fault = cJSON_CreateObject();
+    snprintf(name, sizeof name, REAL_SERVER_ROUND "%u-fault-%d", schedule->round,
+             cJSON_GetArraySize(schedule->faults) + 1);
+    cJSON_AddStringToObject(fault, "name", name);
+    json_set_time(fault, "at", at);
+    if (fault_kinds[kind].span != FAULT_INSTANT) {
+        json_set_time(fault, "for", length);
+    }
+    cJSON_AddItemToObject(fault, fault_kind_name(kind), argument);
+    cJSON_AddItemToArray(schedule->faults, fault);
+    return fault;
+}
+
+static void add_single(struct schedule *schedule, const struct move *move, sim_time start, sim_time length) {
+    cJSON *argument = move->kind == FAULT_PARTITION
+                          ? draw_partition(schedule, move->aim)
+                          : argument_of(schedule, move->kind, draw_target(schedule, move->aim));
+    add_fault(schedule, move->kind, argument, start, length);
+}
+
+/* Only a power failure takes away what waits for the disk. */
+static void add_pair(struct schedule *schedule, const struct move *move, sim_time start, sim_time length) {
+    const sim_time down = draw_length(schedule, LENGTH_SHORT, length / 2), first = length - down;
+    const bool is_kill = fault_kinds[move->kind].acts_on != FAULT_ON_DISKS && swarm_chance(&schedule->draw, 0.5);
+    cJSON *target = draw_target(schedule, move->aim);
+    add_fault(schedule, move->kind, argument_of(schedule, move->kind, cJSON_Duplicate(target, true)), start,
+              first + down / 2);
+    add_fault(schedule, is_kill ? FAULT_KILL_PROCESS : FAULT_CRASH, target, start + first, down);
+}
+
+static void add_flurry(struct schedule *schedule, const struct move *move, sim_time start, sim_time length) {
+    enum { MOST_PAUSES = 100, MOST_RESETS = 10 };
+    const int64_t most = move->kind == FAULT_PAUSE ? MOST_PAUSES : MOST_RESETS;
+    const sim_time every = draw_time(schedule, length / most, length / 2);
+    cJSON *target = cJSON_CreateObject();
+    cJSON_AddNumberToObject(target, "random", 1);
+    cJSON_AddStringToObject(target, "of", schedule->system->name);
+    cJSON *fault = add_fault(schedule, move->kind, target, start, draw_time(schedule, every / 4, every));
+    json_set_time(fault, "every", every);
+    const int64_t count = length / every;
+    cJSON_AddNumberToObject(fault, "count", (double)count);
+}
+
+/* Each kind that occurs is equally likely, so rare calls get their share. */
+static enum call_kind draw_call(struct schedule *schedule, const double counts[CALL_KIND_COUNT]) {
+    assert(has_calls(counts));
+    for (;;) {
+        const enum call_kind call = (enum call_kind)draw_below(&schedule->draw, CALL_KIND_COUNT);
+        if (counts[call] > 0) {
+            return call;
+        }
+    }
+}
+
+/* `expected`: the number of such calls within the time `within`. */
+static void add_trigger(struct schedule *schedule, cJSON *fault, enum call_kind call, double expected,
+                        sim_time within) {
+    const bool is_error = json_get(fault, fault_kind_name(FAULT_DISK_ERROR)) != NULL;
+    cJSON *on = cJSON_AddObjectToObject(fault, "on");
+    cJSON_AddStringToObject(on, "call", fault_call_names[call]);
+    cJSON_AddStringToObject(on, "of", schedule->system->name);
+    cJSON_AddNumberToObject(on, "number", (double)draw_between(&schedule->draw, 1, (int64_t)(expected / 2) + 1));
+    cJSON_AddStringToObject(on, "when", fault_side_names[is_error ? CALL_BEFORE : draw_below(&schedule->draw, 2)]);
+    json_set_time(on, "within", within);
+}
+
+/* The call has `wait` to come. */
+static void add_at_call(struct schedule *schedule, const struct move *move, sim_time start, sim_time wait,
+                        sim_time length) {
+    static const enum fault_kind at_send[] = {FAULT_KILL_PROCESS, FAULT_CRASH, FAULT_PAUSE, FAULT_RESET_CONNECTION};
+    static const enum fault_kind at_disk[] = {FAULT_KILL_PROCESS, FAULT_CRASH, FAULT_CRASH, FAULT_TORN_WRITE};
+    const double *rates = calm_of(schedule)->per_second;
+    const bool is_error = move->kind == FAULT_DISK_ERROR;
+    const enum call_kind call = is_error ? CALL_SYNC : draw_call(schedule, rates);
+    const enum fault_kind kind =
+        is_error ? move->kind : (call == CALL_SEND ? at_send : at_disk)[draw_below(&schedule->draw, 4)];
+    cJSON *argument =
+        cJSON_CreateString(move->aim == AIM_ALL && kind == FAULT_CRASH ? schedule->system->name : "caller");
+    if (kind == FAULT_RESET_CONNECTION) {
+        cJSON *target = argument;
+        argument = cJSON_CreateObject();
+        cJSON_AddItemToObject(argument, "of", target);
+        cJSON_AddTrueToObject(argument, "last_used");
+    }
+    cJSON *fault = add_fault(schedule, kind, argument, start, length);
+    add_trigger(schedule, fault, call, rates[call] * (double)wait / SIM_SECOND, wait);
+}
+
+/* A recovery may make far fewer calls than the first start, or as many. */
+static void add_twice(struct schedule *schedule, const struct move *move, sim_time start, sim_time wait,
+                      sim_time length) {
+    const double *counts = calm_of(schedule)->at_start;
+    const enum call_kind call = draw_call(schedule, counts);
+    const sim_time half = length / 2;
+    add_single(schedule, move, start, half);
+    cJSON *fault = add_fault(schedule, move->kind, cJSON_CreateString("caller"), start + half / 2, half);
+    add_trigger(schedule, fault, call, swarm_log_uniform(&schedule->draw, 2, 2 * counts[call]), half / 2 + wait);
+}
+
+static bool is_usual(const struct move *move) {
+    for (size_t i = 0; i < USUAL_COUNT; i++) {
+        if (move == &usual_moves[i]) {
+            return true;
+        }
+    }
+    return false;
+}
+
+sim_time move_add(struct schedule *schedule, const struct move *move, sim_time start) {
+    const bool waits = move->form == FORM_AT_CALL || move->form == FORM_TWICE;
+    const sim_time wait = waits ? draw_time(schedule, SIM_SECOND / 4, SIM_SECOND) : 0;
+    const bool is_any = !is_usual(move) && swarm_chance(&schedule->draw, 0.5);
+    const enum move_length range = is_any ? (enum move_length)draw_below(&schedule->draw, LENGTH_COUNT) : move->length;
+    const sim_time length = draw_length(schedule, range, schedule->longest - wait);
+    if (move->aim == AIM_CLIENT) {
+        schedule->system = find_system(schedule, is_client);
+    }
+    if (move->form == FORM_SINGLE || length + wait > schedule->longest || length < 2 * SIM_MILLISECOND) {
+        add_single(schedule, move, start, length);
+        return start + length;
+    }
+    if (move->form == FORM_ENDS_IN_CRASH) {
+        add_pair(schedule, move, start, length);
+    } else if (move->form == FORM_FLURRY) {
+        add_flurry(schedule, move, start, length);
+    } else if (move->form == FORM_TWICE) {
+        add_twice(schedule, move, start, wait, length);
+    } else {
+        add_at_call(schedule, move, start, wait, length);
+    }
+    return start + wait + length;
+}
