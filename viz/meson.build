@@ -11,6 +11,7 @@ viz_sources = [
   'board/finding.c',
   'board/follow.c',
   'board/glance.c',
+  'board/hot_key.c',
   'board/lanes.c',
   'board/limit.c',
   'board/note.c',

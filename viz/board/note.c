@@ -2,6 +2,7 @@
 
 #include "sim/design/design.h"
 #include "sim/run/words/fault_words.h"
+#include "viz/board/hot_key.h"
 
 #include <string.h>
 
@@ -196,10 +197,11 @@ static bool tell_backlog(const struct glance *glance, uint32_t system, struct no
     if (!it->has_backlog || consumer == UINT32_MAX) {
         return false;
     }
-    *note = cause(system,
-                  phrase_of("%s %s", name_of(glance, consumer),
-                            it->backlog < it->backlog_before ? "is catching up" : "does not keep up"),
-                  phrase_of("and %s messages wait in %s", phrase_count(it->backlog).text, name_of(glance, system)));
+    const bool shrinks = it->backlog < it->backlog_before;
+    const bool is_in_order = !shrinks && glance->run->scenario->systems[system].model->has_offsets;
+    *note = cause(system, phrase_of("%s %s", name_of(glance, consumer), shrinks ? "is catching up" : "does not keep up"),
+                  phrase_of("and %s messages wait in %s%s", phrase_count(it->backlog).text, name_of(glance, system),
+                            is_in_order ? ". Those of one partition run one after the other" : ""));
     note->is_momentary = true;
     return true;
 }
@@ -263,7 +265,7 @@ static struct phrase find_cause(const void *context, const struct run *run, stru
             return sentence_of_note(run, &note, at);
         }
     }
-    return phrase_of("%s", "");
+    return needs_reason ? phrase_of("%s", "") : hot_key_words(run, period);
 }
 
 struct sentence sentence_with_notes(const struct run *run, const struct readings *readings,

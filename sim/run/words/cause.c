@@ -199,6 +199,16 @@ static void tell(struct inquiry *it, const struct run_check *check, uint64_t id,
     work_index_free(&index);
 }
 
+static struct phrase initial_rows_words(const struct service_design *design, const struct check_subject *about) {
+    const struct design_table *one = &design->tables[about->table], *other = &design->tables[about->other_table];
+    if (one->filled == other->filled) {
+        return phrase_of("%s", "");
+    }
+    const bool is_first = one->filled > other->filled;
+    return phrase_of("%s has rows at the start that nothing copies to %s.", (is_first ? one : other)->name,
+                     (is_first ? other : one)->name);
+}
+
 struct cause cause_of_check(const struct run *run, const struct run_check *check) {
     struct cause cause = {.at = -1};
     struct request_story story = request_story_of(run, check);
@@ -208,6 +218,9 @@ struct cause cause_of_check(const struct run *run, const struct run_check *check
         tell(&inquiry, check, id, &cause);
         cause.fault = cause.fault != NULL || cause.is_certain ? cause.fault : fault_of_story(run, &story);
         cause.at = requests_start(run->measures, id) != SIM_NEVER ? requests_start(run->measures, id) : -1;
+    }
+    if (story.count == 0 && check->about != NULL && strcmp(check->name, "tables-agree") == 0) {
+        cause.words = initial_rows_words(run->scenario->design, check->about);
     }
     request_story_free(&story);
     return cause;

@@ -25,12 +25,13 @@ static struct parsed parse(const char *name) {
     const char *slash = strchr(name, '/');
     const int prefix = slash != NULL ? (int)(slash - name) : 0;
     const bool is_table = memchr(name, '.', (size_t)prefix) != NULL;
+    const bool is_effect = slash != NULL && strncmp(slash + 1, "effect.", strlen("effect.")) == 0; /* also of a provider */
     uint32_t kind = 0;
     struct parsed parsed = {.own = slash != NULL ? slash + 1 : name};
     const struct metric *general = metric_find(parsed.own, &kind), *of_design = design_metric_row(parsed.own);
     parsed.row = general != NULL && (!is_table || of_design == NULL) ? general : of_design;
     parsed.is_of_requests = is_in(operation_metrics, parsed.row) || is_in(endpoint_metrics, parsed.row);
-    parsed.subject = phrase_of("%s%.*s", prefix == 0 ? "" : is_table ? " in " : " of ", prefix, name);
+    parsed.subject = phrase_of("%s%.*s", prefix == 0 ? "" : is_table || is_effect ? " in " : " of ", prefix, name);
     if (parsed.is_of_requests && parsed.row == general) {
         const struct operation_description *it = &operation_kinds[kind];
         parsed.subject = phrase_of("%s%s",

@@ -177,6 +177,8 @@ bool rename_part(struct sketch *sketch, const char *path, const char *name);
 /* ---- mend.c ---- */
 
 void uses_remove(struct sketch *sketch, cJSON *system, const char *used);
+bool table_is_filled(const struct sketch *sketch, const char *table); /* with "filled": true */
+void table_fill(struct sketch *sketch, const char *table, bool is_filled);
 void mend_design(struct sketch *sketch); /* removes the steps and handlers that can no longer work; fills tables */
 /* Writes the text, without the goals, faults and notes that no longer apply, except in the list `kept` of the scenario.
  * Returns the text, and its remaining errors. */

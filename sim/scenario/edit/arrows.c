@@ -75,6 +75,9 @@ struct arrows arrows_of(struct sketch *sketch, const struct parts *parts) {
 const char *arrow_label(struct sketch *sketch, const struct arrow *arrow) {
     size_t first = strcspn(arrow->verbs, " ");
     const char *rest = arrow->verbs + first + (arrow->verbs[first] != '\0');
+    if (arrow->is_on_miss && *rest != '\0') {
+        return "on a miss, write";
+    }
     if (arrow->is_on_miss || *rest == '\0') {
         return arrow->is_on_miss ? "on a miss" : arrow->verbs;
     }

@@ -191,6 +191,13 @@ static void offer_parameters(struct outline *outline, const cJSON *system, const
     }
 }
 
+/* A table that is only read has to be filled, and lists, counters and leases begin empty. */
+static bool may_be_filled_or_not(struct outline *outline, const cJSON *system, const char *table) {
+    const cJSON *filled = tree_member(tree_member(tree_member(outline->sketch->tree, "tables"), table), "filled");
+    return system_role(system) == BOX_DATABASE && table_step(&outline->parts, table, "write insert") != NULL &&
+           table_step(&outline->parts, table, "append increment lease") == NULL && !cJSON_IsNumber(filled);
+}
+
 static void offer_table_names(struct outline *outline, cJSON *system) {
     struct sketch *sketch = outline->sketch;
     struct names tables = tables_of(sketch, &outline->parts, system, "publish " STEPS_ON_TABLES, NULL);
@@ -198,6 +205,11 @@ static void offer_table_names(struct outline *outline, cJSON *system) {
         offer_name(outline, system_has_topics(system) ? "Topic" : "Table",
                    sketch_format(sketch, "tables.%s", tables.items[i]), tables.items[i] + strlen(system->string) + 1,
                    false);
+        if (may_be_filled_or_not(outline, system, tables.items[i])) {
+            offer_field(outline, (struct offered_field){sketch_format(sketch, FILLED_SETTING "%s", tables.items[i]),
+                                                        .label = "It has rows at the start", .type = "switch",
+                                                        .preset = table_is_filled(sketch, tables.items[i]) ? "true" : "false"});
+        }
     }
 }
 
@@ -253,7 +265,8 @@ void offer_users_fields(struct outline *outline, const struct users *users) {
     if (tree_member(keys, "count") != NULL) {
         offer_field(outline,
                     (struct offered_field){users->path, sketch_format(outline->sketch, "keys.%s.count", keys->string),
-                                           "Different keys", "count", .least = 1, .most = 1e12, .is_more = true});
+                                           "Different keys", "count", .least = 1, .most = 1e12,
+ .note = text_is(keys->string, "zipf") ? "Such as products or accounts. A few are far more popular than the rest." : NULL});
     }
     offer_call_fields(outline, users->path, false, NULL, false);
 }

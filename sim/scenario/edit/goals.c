@@ -295,6 +295,20 @@ void outline_goals(struct outline *outline) {
     }
 }
 
+/* Tables that differ from the start could never agree. */
+static void start_alike(struct sketch *sketch, const cJSON *first) {
+    if (!cJSON_IsString(first) || !cJSON_IsString(first->next)) {
+        return;
+    }
+    const char *one = first->valuestring, *other = first->next->valuestring;
+    if (table_is_filled(sketch, one) != table_is_filled(sketch, other)) {
+        const char *empty = table_is_filled(sketch, one) ? other : one;
+        table_fill(sketch, empty, true);
+        sketch->said = sketch_format(sketch, "Added the goal. %s now starts with the same rows as %s", empty,
+                                     empty == one ? other : one);
+    }
+}
+
 bool edit_add_goal(struct sketch *sketch, const cJSON *edit) {
     const cJSON *goal = tree_member(edit, "goal");
     if (!cJSON_IsObject(goal) || design_has_goal(sketch, goal)) {
@@ -302,5 +316,8 @@ bool edit_add_goal(struct sketch *sketch, const cJSON *edit) {
     }
     tree_insert(tree_need(sketch, sketch->tree, "expect", "[]"), NULL, tree_copy(goal));
     sketch->said = "Added the goal";
+    if (text_is(tree_text(goal, "check"), "tables-agree")) {
+        start_alike(sketch, tree_element(goal, "of"));
+    }
     return true;
 }

@@ -29,13 +29,24 @@ static bool is_numbered(const struct target *target) {
     return system_has_topics(target->system) && target->part[strspn(target->part, "0123456789")] == '\0';
 }
 
-static bool is_filled(const struct sketch *sketch, const char *table) {
+bool table_is_filled(const struct sketch *sketch, const char *table) {
     return cJSON_IsTrue(tree_member(tree_member(tree_member(sketch->tree, "tables"), table), "filled"));
+}
+
+void table_fill(struct sketch *sketch, const char *table, bool is_filled) {
+    cJSON *tables = tree_need(sketch, sketch->tree, "tables", "{}"), *settings = tree_need(sketch, tables, table, "{}");
+    if (is_filled) {
+        tree_put(sketch, settings, "filled", tree_new("true"));
+    } else {
+        tree_remove_key(sketch, settings, "filled");
+    }
+    tree_remove_if_empty(sketch, tables, table);
+    tree_remove_if_empty(sketch, sketch->tree, "tables");
 }
 
 static bool has_nothing_to_read(const struct sketch *sketch, const struct parts *parts, const struct step_part *step) {
     return step_is(step, "read") && table_step(parts, step->target.table, STEPS_THAT_WRITE) == NULL &&
-           !is_filled(sketch, step->target.table);
+           !table_is_filled(sketch, step->target.table);
 }
 
 /* Rows that are added under the ids of requests are never the ones that users ask for. */
@@ -123,8 +134,7 @@ void mend_design(struct sketch *sketch) {
         if (has_nothing_to_read(sketch, &parts, parts.steps[i]) ||
             (reads_other_rows(&parts, parts.steps[i]) &&
              tree_member(tree_member(sketch->tree, "tables"), parts.steps[i]->target.table) == NULL)) {
-            cJSON *tables = tree_need(sketch, sketch->tree, "tables", "{}");
-            tree_put(sketch, tree_need(sketch, tables, parts.steps[i]->target.table, "{}"), "filled", tree_new("true"));
+            table_fill(sketch, parts.steps[i]->target.table, true);
         }
     }
     tree_remove_if_empty(sketch, sketch->tree, "tables");

@@ -39,6 +39,12 @@ static const char *service_trait(const struct outline *outline, const cJSON *ser
             return sketch_format(sketch, "%.0f attempts at %s", (double)attempts, use->string);
         }
     }
+    for (uint32_t i = 0; i < outline->parts.handler_count; i++) {
+        const struct handler_part *handler = outline->parts.handlers[i];
+        if (handler->service == service && handler->is_consumer && system_role(handler->source.system) == BOX_LOG) {
+            return "each partition in order"; /* so more threads seldom help */
+        }
+    }
     const char *threads = parameter_words(outline, service, "threads");
     if (threads != NULL) {
         return sketch_format(sketch, "%s thread%s each", threads, text_is(threads, "1") ? "" : "s");
@@ -76,8 +82,7 @@ const char *system_trait(const struct outline *outline, const cJSON *system) {
         enum role role;
         const char *parameter, *before;
     } traits[] = {{BOX_OUTSIDE, "keys", "ignores repeats for "},
-                  {BOX_QUEUE, "visibility", "resends after "},
-                  {BOX_LOG, "session_timeout", "sessions of "}};
+                  {BOX_QUEUE, "visibility", "resends after "}};
     const enum role role = system_role(system);
     for (size_t i = 0; i < sizeof traits / sizeof traits[0]; i++) {
         const char *value = traits[i].role == role ? parameter_words(outline, system, traits[i].parameter) : NULL;
@@ -88,6 +93,10 @@ const char *system_trait(const struct outline *outline, const cJSON *system) {
     const char *most = parameter_words(outline, system, "most"), *per = parameter_words(outline, system, "per");
     if (role == BOX_LIMITER && most != NULL && per != NULL) {
         return sketch_format(outline->sketch, "%s in %s for a user", most, per);
+    }
+    const char *partitions = role == BOX_LOG ? parameter_words(outline, system, "partitions") : NULL;
+    if (partitions != NULL) {
+        return sketch_format(outline->sketch, "%s partition%s", partitions, text_is(partitions, "1") ? "" : "s");
     }
     if (role == BOX_OUTSIDE) {
         return "executes every repeat";

@@ -219,8 +219,7 @@ bool step_set_verb(struct sketch *sketch, const char *path, const char *name) {
         return sketch_refuse(sketch, "%s has no table for that.", step->target.prefix);
     }
     if (table_is_new(sketch, &others, step->handler->service, step->argument->valuestring)) {
-        tree_remove_key(sketch, tree_member(tree_member(sketch->tree, "tables"), step->target.table), "filled");
-        tree_remove_if_empty(sketch, tree_member(sketch->tree, "tables"), step->target.table);
+        table_fill(sketch, step->target.table, false);
     }
     fit_keys(sketch, step, old, verb);
     tree_set_key(step->argument, verb->kind);

@@ -89,6 +89,20 @@ START_TEST(a_checkout_loses_orders_and_then_charges_twice) {
 }
 END_TEST
 
+START_TEST(a_copy_starts_with_the_rows_of_its_original) {
+    drawing_open(&drawing, NULL);
+    set("duration", "20s");
+    drawing_click(&drawing, "api", "Connect to/a new database");
+    drawing_click(&drawing, "api", "+ Endpoint/that changes a row of db.items");
+    connect_and_answer("api", "Connect to/a new queue", "For each update", NULL);
+    connect_and_answer("worker", "Connect to/a new database", "Write a row", NULL);
+    drawing_click(&drawing, "add_goal", "More/db.items and db2.items agree in the end");
+    ck_assert_int_eq(whole_run_judged(drawing.text, 1, "tables-agree").verdict, VERDICT_HOLDS);
+    ck_assert(drawing_try_text(&drawing, "{\"do\": \"set\", \"setting\": \"filled:db2.items\", \"value\": false}"));
+    ck_assert_int_eq(whole_run_judged(drawing.text, 1, "tables-agree").verdict, VERDICT_VIOLATED);
+}
+END_TEST
+
 START_TEST(a_step_changes_its_verb_and_reads_a_list) {
     drawing_open(&drawing, NULL);
     drawing_click(&drawing, "api", "Connect to/a new database");
@@ -352,6 +366,7 @@ static Suite *make_suite(void) {
     tcase_add_checked_fixture(tests, NULL, close_drawing);
     tcase_add_test(tests, a_url_shortener_is_drawn_broken_and_repaired);
     tcase_add_test(tests, a_checkout_loses_orders_and_then_charges_twice);
+    tcase_add_test(tests, a_copy_starts_with_the_rows_of_its_original);
     tcase_add_test(tests, a_step_changes_its_verb_and_reads_a_list);
     tcase_add_test(tests, boxes_can_come_before_their_arrows);
     tcase_add_test(tests, an_outbox_keeps_the_message_of_a_crashed_server);

@@ -173,12 +173,26 @@ START_TEST(a_list_that_nobody_takes_from_is_no_backlog) {
 }
 END_TEST
 
+/* The only key gets 18 messages a second, and each takes 50 ms. */
+START_TEST(a_hot_key_is_the_cause_of_a_delay) {
+    struct shown *it = show(
+        "{'title': 't', 'duration': '40s', 'warmup': '10s', 'systems': {'api': {'model': 'service', 'endpoints': "
+        "{'send': [{'publish': 'log.m'}]}}, 'log': {'like': 'kafka'}, 'pusher': {'model': 'service', 'consumes': "
+        "{'log.m': [{'wait': '50ms'}]}}}, 'workload': {'kind': 'api', 'target': 'api', 'clients': 5, 'arrivals': "
+        "{'uniform': '18/s'}, 'from': '10s', 'keys': {'uniform': {'count': 1}}}, 'expect': [{'metric': "
+        "'messages.delivery.p99', 'at_most': '10ms'}]}",
+        NULL, NULL, NULL);
+    ck_assert_msg(strstr(words_at(it, "sentence.cause"), "one key has 100% of the messages of log.m. They run one after the other, and take 90% of") != NULL, "%s", words_at(it, "sentence.cause"));
+    forget(it);
+}
+END_TEST
+
 /* The only server is down for a quarter of the run. */
 START_TEST(each_share_of_failures_says_its_time) {
     struct shown *it =
         show(SHOP("{'write': 'db.t'}", ", 'faults': [{'at': '5s', 'for': '5s', 'crash': 'api'}]"), NULL, NULL, NULL);
     ck_assert_str_eq(words_at(it, "sentence.lead"), "25% of the requests fail");
-    ck_assert_str_eq(words_at(it, "sentence.span"), "over the whole run, from 1 s to 21 s");
+    ck_assert_str_eq(words_at(it, "sentence.span"), "from 1 s to 21 s");
     ck_assert_str_eq(words_at(it, "sentence.cause"), "While api is down, from 5 s to 10 s, all requests fail.");
     forget(it);
     it = show(SHOP("{'write': 'db.t'}", ", 'faults': [{'at': '5s', 'for': '5s', 'crash': 'db'}]"), NULL, NULL, NULL);
@@ -370,6 +384,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_crashed_consumer_counts_clicks_twice);
     tcase_add_loop_test(tests, a_question_about_time_gets_a_guess_in_time, 0, 2);
     tcase_add_test(tests, a_list_that_nobody_takes_from_is_no_backlog);
+    tcase_add_test(tests, a_hot_key_is_the_cause_of_a_delay);
     tcase_add_test(tests, each_share_of_failures_says_its_time);
     tcase_add_test(tests, the_leader_s_fault_is_blamed_and_not_a_later_one);
     tcase_add_test(tests, boxes_arrows_and_steps_have_the_scenario_s_numbers);

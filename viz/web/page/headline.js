@@ -65,7 +65,7 @@ export class Headline {
     /** Says which times the figures cover. @param {string} [moment] that of the boxes */
     showSpan(moment = '') {
         this.spans.moment = moment;
-        write(this.span, `Measured ${this.spans.run}${moment ? `; boxes ${moment}` : ''}`);
+        write(this.span, `Totals ${this.spans.run}${moment ? `, boxes ${moment}` : ''}`);
     }
 
     /** @param {import('./shapes.js').Board['goals'][number]} goal */

@@ -50,7 +50,10 @@ export class Panel {
             this.unfolded.clear();
             this.place.scrollTop = 0;
         }
-        if (outline !== this.outline) this.followSteps(outline);
+        if (outline !== this.outline) {
+            this.followHandlers(outline);
+            this.followSteps(outline);
+        }
         Object.assign(this, { outline, subject });
         const box = outline.boxes.find(({ id }) => id === subject.box), goal = outline.goals.find(({ index }) => index === subject.goal);
         const arrow = outline.arrows.find(({ id }) => id === subject.arrow);
@@ -58,6 +61,16 @@ export class Panel {
         this.place.classList.toggle('has-subject', parts !== undefined);
         refill(this.place, parts ?? this.ofDesign(outline));
         this.showRun(this.board);
+    }
+
+    /** A new endpoint shows its name and its share, and inherits nothing from an earlier one of that name. @param {Outline} outline */
+    followHandlers(outline) {
+        const [before, now] = [this.outline, outline].map(one => one?.boxes.find(({ id }) => id === this.subject.box)?.handlers.map(({ id }) => id) ?? []);
+        for (const id of now.filter(one => !before.includes(one))) {
+            this.firstValues.delete(`name:${id}`);
+            if (before.length > 0 && now.length > before.length) this.unfolded.add(`handler ${id}`);
+            else this.unfolded.delete(`handler ${id}`);
+        }
     }
 
     /**
