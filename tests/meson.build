@@ -668,7 +668,7 @@ endforeach
 test('viz-web-page', find_program('viz/web/page'), args: [spacelike, meson.project_build_root()],
   protocol: 'tap', suite: 'strict', timeout: 1200, priority: 10)
 
-foreach part : ['templates', 'wander=3-52', 'wander=53-102', 'wander=103-152', 'wander=153-202']
+foreach part : ['templates=0-99', 'wander=3-52', 'wander=53-102', 'wander=103-152', 'wander=153-202']
   test('viz-web-page-' + part.replace('=', '-'), find_program('viz/web/page'),
     args: [spacelike, meson.project_build_root(), part], protocol: 'tap', suite: 'full', timeout: 3600, priority: -5)
 endforeach

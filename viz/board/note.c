@@ -199,9 +199,10 @@ static bool tell_backlog(const struct glance *glance, uint32_t system, struct no
     }
     const bool shrinks = it->backlog < it->backlog_before;
     const bool is_in_order = !shrinks && glance->run->scenario->systems[system].model->has_offsets;
-    *note = cause(system, phrase_of("%s %s", name_of(glance, consumer), shrinks ? "is catching up" : "does not keep up"),
-                  phrase_of("and %s messages wait in %s%s", phrase_count(it->backlog).text, name_of(glance, system),
-                            is_in_order ? ". Those of one partition run one after the other" : ""));
+    *note =
+        cause(system, phrase_of("%s %s", name_of(glance, consumer), shrinks ? "is catching up" : "does not keep up"),
+              phrase_of("and %s messages wait in %s%s", phrase_count(it->backlog).text, name_of(glance, system),
+                        is_in_order ? ". Those of one partition run one after the other" : ""));
     note->is_momentary = true;
     return true;
 }

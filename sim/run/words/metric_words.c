@@ -25,7 +25,8 @@ static struct parsed parse(const char *name) {
     const char *slash = strchr(name, '/');
     const int prefix = slash != NULL ? (int)(slash - name) : 0;
     const bool is_table = memchr(name, '.', (size_t)prefix) != NULL;
-    const bool is_effect = slash != NULL && strncmp(slash + 1, "effect.", strlen("effect.")) == 0; /* also of a provider */
+    const bool is_effect =
+        slash != NULL && strncmp(slash + 1, "effect.", strlen("effect.")) == 0; /* also of a provider */
     uint32_t kind = 0;
     struct parsed parsed = {.own = slash != NULL ? slash + 1 : name};
     const struct metric *general = metric_find(parsed.own, &kind), *of_design = design_metric_row(parsed.own);

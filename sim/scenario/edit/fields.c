@@ -206,9 +206,10 @@ static void offer_table_names(struct outline *outline, cJSON *system) {
                    sketch_format(sketch, "tables.%s", tables.items[i]), tables.items[i] + strlen(system->string) + 1,
                    false);
         if (may_be_filled_or_not(outline, system, tables.items[i])) {
-            offer_field(outline, (struct offered_field){sketch_format(sketch, FILLED_SETTING "%s", tables.items[i]),
-                                                        .label = "It has rows at the start", .type = "switch",
-                                                        .preset = table_is_filled(sketch, tables.items[i]) ? "true" : "false"});
+            offer_field(outline,
+                        (struct offered_field){sketch_format(sketch, FILLED_SETTING "%s", tables.items[i]),
+                                               .label = "It has rows at the start", .type = "switch",
+                                               .preset = table_is_filled(sketch, tables.items[i]) ? "true" : "false"});
         }
     }
 }
@@ -263,10 +264,12 @@ void offer_users_fields(struct outline *outline, const struct users *users) {
         offer_control(outline, clients, "Users", true);
     }
     if (tree_member(keys, "count") != NULL) {
-        offer_field(outline,
-                    (struct offered_field){users->path, sketch_format(outline->sketch, "keys.%s.count", keys->string),
-                                           "Different keys", "count", .least = 1, .most = 1e12,
- .note = text_is(keys->string, "zipf") ? "Such as products or accounts. A few are far more popular than the rest." : NULL});
+        offer_field(outline, (struct offered_field){
+                                 users->path, sketch_format(outline->sketch, "keys.%s.count", keys->string),
+                                 "Different keys", "count", .least = 1, .most = 1e12,
+                                 .note = text_is(keys->string, "zipf")
+                                             ? "Such as products or accounts. A few are far more popular than the rest."
+                                             : NULL});
     }
     offer_call_fields(outline, users->path, false, NULL, false);
 }

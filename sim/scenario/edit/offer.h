@@ -47,8 +47,8 @@ void offer_choice(struct outline *outline, const char *value, const char *label)
 /* A field that changes the last key of `path`, which is `name`. */
 void offer_name(struct outline *outline, const char *label, const char *path, const char *name, bool is_more);
 
-#define NAME_SETTING "name:" /* begins the setting of such a field */
-#define VERB_SETTING "verb:" /* the same for the field that says what a step does */
+#define NAME_SETTING "name:"     /* begins the setting of such a field */
+#define VERB_SETTING "verb:"     /* the same for the field that says what a step does */
 #define FILLED_SETTING "filled:" /* and for the switch that gives a table rows at the start */
 
 #endif

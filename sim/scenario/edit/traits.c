@@ -81,8 +81,7 @@ const char *system_trait(const struct outline *outline, const cJSON *system) {
     static const struct {
         enum role role;
         const char *parameter, *before;
-    } traits[] = {{BOX_OUTSIDE, "keys", "ignores repeats for "},
-                  {BOX_QUEUE, "visibility", "resends after "}};
+    } traits[] = {{BOX_OUTSIDE, "keys", "ignores repeats for "}, {BOX_QUEUE, "visibility", "resends after "}};
     const enum role role = system_role(system);
     for (size_t i = 0; i < sizeof traits / sizeof traits[0]; i++) {
         const char *value = traits[i].role == role ? parameter_words(outline, system, traits[i].parameter) : NULL;

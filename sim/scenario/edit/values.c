@@ -206,7 +206,8 @@ bool edit_set(struct sketch *sketch, const cJSON *edit) {
     }
     if ((rest = text_after(setting, FILLED_SETTING)) != NULL) {
         table_fill(sketch, rest, cJSON_IsTrue(value));
-        sketch->said = sketch_format(sketch, "%s starts %s", rest, cJSON_IsTrue(value) ? "with a row for each key" : "empty");
+        sketch->said =
+            sketch_format(sketch, "%s starts %s", rest, cJSON_IsTrue(value) ? "with a row for each key" : "empty");
         return true;
     }
     const char *typed = cJSON_IsNull(value) ? "" : read_typed(sketch, value, setting_find(sketch->tree, setting, NULL));

@@ -175,14 +175,17 @@ END_TEST
 
 /* The only key gets 18 messages a second, and each takes 50 ms. */
 START_TEST(a_hot_key_is_the_cause_of_a_delay) {
-    struct shown *it = show(
-        "{'title': 't', 'duration': '40s', 'warmup': '10s', 'systems': {'api': {'model': 'service', 'endpoints': "
-        "{'send': [{'publish': 'log.m'}]}}, 'log': {'like': 'kafka'}, 'pusher': {'model': 'service', 'consumes': "
-        "{'log.m': [{'wait': '50ms'}]}}}, 'workload': {'kind': 'api', 'target': 'api', 'clients': 5, 'arrivals': "
-        "{'uniform': '18/s'}, 'from': '10s', 'keys': {'uniform': {'count': 1}}}, 'expect': [{'metric': "
-        "'messages.delivery.p99', 'at_most': '10ms'}]}",
-        NULL, NULL, NULL);
-    ck_assert_msg(strstr(words_at(it, "sentence.cause"), "one key has 100% of the messages of log.m. They run one after the other, and take 90% of") != NULL, "%s", words_at(it, "sentence.cause"));
+    struct shown *it =
+        show("{'title': 't', 'duration': '40s', 'warmup': '10s', 'systems': {'api': {'model': 'service', 'endpoints': "
+             "{'send': [{'publish': 'log.m'}]}}, 'log': {'like': 'kafka'}, 'pusher': {'model': 'service', 'consumes': "
+             "{'log.m': [{'wait': '50ms'}]}}}, 'workload': {'kind': 'api', 'target': 'api', 'clients': 5, 'arrivals': "
+             "{'uniform': '18/s'}, 'from': '10s', 'keys': {'uniform': {'count': 1}}}, 'expect': [{'metric': "
+             "'messages.delivery.p99', 'at_most': '10ms'}]}",
+             NULL, NULL, NULL);
+    ck_assert_msg(strstr(words_at(it, "sentence.cause"),
+                         "one key has 100% of the messages of log.m. They run one after the other, and take 90% of") !=
+                      NULL,
+                  "%s", words_at(it, "sentence.cause"));
     forget(it);
 }
 END_TEST

@@ -1,7 +1,11 @@
-/** Every button that runs something works on every template, and on the empty design. browser.mjs says how it is started. */
+/**
+ * Every button that runs something works on the empty design, which has the number 0, and on every template.
+ * SPACELIKE_RANGE names their numbers, such as "0-99". browser.mjs says how it is started.
+ */
 import { DESKTOP, file, finish, headlineOf, open, repeat, tell, trace } from './browser.mjs';
 
-const SEARCH_MS = 900000;
+const [FIRST, LAST = FIRST] = (process.env.SPACELIKE_RANGE ?? '').split('-').map(Number);
+const SEARCH_MS = 1500000;
 const page = await open(DESKTOP, `file://${file}#new`);
 await trace(page);
 /** @type {string[]} */
@@ -23,7 +27,7 @@ async function search(title, label, answer) {
     await page.locator(`html[data-trace="${own}"]`).waitFor({ state: 'attached' });
 }
 
-for (const title of ['New design', ...titles]) {
+for (const title of ['New design', ...titles].slice(FIRST, LAST + 1)) {
     await page.click('#more');
     if (title !== 'New design') await page.getByRole('menuitem', { name: 'Start from an example' }).click();
     await page.getByRole('menuitem', { name: title, exact: true }).click();

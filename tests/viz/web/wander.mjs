@@ -1,12 +1,12 @@
 /**
  * Seeded walks over what the page offers: random edits, faults and undos, from the empty design and from each template.
  * After each step the design runs, no label is cut, the program agrees with the headline, and Undo restores the text.
- * SPACELIKE_SEEDS names the walks, such as "1-50". browser.mjs says how it is started.
+ * SPACELIKE_RANGE names the walks, such as "1-50". browser.mjs says how it is started.
  */
 import { inflateRawSync } from 'node:zlib';
 import { cutOrCovered, file, finish, headlineOf, open, repeat, shoot, tell, trace } from './browser.mjs';
 
-const [FIRST, LAST = FIRST] = (process.env.SPACELIKE_SEEDS ?? '').split('-').map(Number);
+const [FIRST, LAST = FIRST] = (process.env.SPACELIKE_RANGE ?? '').split('-').map(Number);
 const STEPS = 8, MOST_TRIES = 40, POLL_MS = 20, MOST_POLLS = 3000;
 const SCREENS = [{ width: 1400, height: 900 }, { width: 1366, height: 680 }, { width: 1024, height: 768 }];
 const NO_EDIT = /^(Look inside|Timeouts and retries)/;

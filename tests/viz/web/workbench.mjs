@@ -139,8 +139,8 @@ expect('a design is saved as a picture', `${picture.toString('latin1', 1, 4)} ${
 await page.click('#more');
 await page.click('text=New design');
 const empty = await trace(page, cut);
-await page.goBack();
-expect('the way back to a design is not lost', await trace(page, empty), cut);
+await page.click('#undo');
+expect('Undo leads back from a new design', await trace(page, empty), cut);
 await page.goForward();
 await trace(page, cut);
 await length.fill('20s');

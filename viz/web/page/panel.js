@@ -144,6 +144,7 @@ export class Panel {
         const row = isPlain ? element('div', undefined, 'step') : keyed(key, button('', () => {
             if (!this.unfolded.delete(key)) this.unfolded.add(key);
             this.show(/** @type {Outline} */ (this.outline), this.subject);
+            this.place.querySelector(`[data-key="${CSS.escape(key)}"] + .unfolded`)?.scrollIntoView({ block: 'nearest' });
         }, 'step'));
         row.append(...line);
         if (!isPlain) row.ariaExpanded = String(isOpen);
