@@ -142,6 +142,9 @@ static bool tell_blame(const struct glance *glance, uint32_t system, bool needs_
         return false;
     }
     const struct architecture_part *from = &glance->architecture->parts[call->from];
+    if (fault == NULL && from->model != NULL && fault_to_blame(glance, call->from - glance->first_system) != NULL) {
+        return false; /* a caller that stalls misses its own deadlines */
+    }
     const struct phrase calls =
         from->model == NULL
             ? phrase_of("requests")

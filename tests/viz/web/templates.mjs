@@ -44,6 +44,6 @@ for (const title of ['New design', ...titles].slice(FIRST, LAST + 1)) {
     await page.click('#close-player');
     tell(`${title}: a request can be followed, and a box opened`, await trouble());
     await search(title, 'Find a weak spot', /./);
-    await search(title, 'Find the limit', /up to \d|even at \d|Less load does not help|no load/);
+    if (await page.locator('.load').count() > 0) await search(title, 'Find the limit', /up to \d|even at \d|Less load does not help/);
 }
 await finish();

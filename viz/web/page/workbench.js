@@ -90,7 +90,7 @@ export class Workbench {
     /** @param {import('./shapes.js').Outline} outline */
     showTools({ add, load, problems }) {
         const searches = (/** @type {string} */ look) => problems.some(one => !one.is_warning) ? []
-            : SEARCHES.map(([label, name, words]) => keyed(name, button(label, () => this.search(name, words), look)));
+            : SEARCHES.filter(([, name]) => load || name !== 'board_limit').map(([label, name, words]) => keyed(name, button(label, () => this.search(name, words), look)));
         const adders = add.map(action => keyed(action.label, actionButton(action, edit => this.edit(edit))));
         if (this.places.add) refill(this.places.add, [...add.length > 0 ? [element('span', 'Add', 'soft')] : [], ...adders, group('div', 'narrow', ...searches(''))]);
         if (this.timeline) refill(this.timeline.tools, [...this.load.make(load, this.session.undos.length + this.session.redos.length === 0), ...searches('wide')]);
