@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/format/json.h"
+#include "sim/run/words/fault_words.h"
 #include "sim/scenario/edit/edit.h"
 #include "viz/board/note.h"
 
@@ -58,6 +59,17 @@ char *finding_bake(const struct search_order *order, struct finding_change chang
     return text;
 }
 
+/* The bound was kept without the fault that was added, whichever other one lies nearer to the trouble. */
+static void blame_last_fault(const struct run *run, struct sentence *sentence) {
+    for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
+        const struct fault_occurrence *it = cluster_occurrence(run->cluster, i);
+        if (it->fault == run->scenario->fault_count - 1 && sentence->tone == TONE_BAD) {
+            sentence->rest = phrase_of(" when %s", fault_event_words(run, it).text);
+            return;
+        }
+    }
+}
+
 char *finding_play(const struct search_order *order, struct finding_change change, struct sentence *sentence) {
     char *text = finding_bake(order, change);
     struct scenario *scenario = text != NULL ? finding_read_text(order, text) : NULL;
@@ -68,6 +80,9 @@ char *finding_play(const struct search_order *order, struct finding_change chang
         run_conclude(run);
         const struct course course = course_of(run);
         *sentence = sentence_with_notes(run, &readings, &course);
+        if (sentence->check == NULL && cJSON_GetArraySize(change.faults) == 1) {
+            blame_last_fault(run, sentence);
+        }
         sentence->check = NULL;
         readings_free(&readings);
         run_free(run);
