@@ -308,6 +308,8 @@ bool races_are_on(const struct process *process);
 struct thread *races_next(struct process *process); /* one that is ready, or whose wait is over; NULL: none */
 /* Whether the thread has to postpone its call by `*delay`, so that others run first. */
 bool races_step_back(struct process *process, struct thread *thread, sim_time *delay);
+/* Whether a thread could go on if this one, which is running, were interrupted. */
+bool races_have_passed_over(struct process *process, const struct thread *running);
 void races_release(struct process *process); /* ends all holds, because a thread may be spinning until one goes on */
 
 /* calls/futex.c: wakes up to `most` threads, and returns their number. */
@@ -342,7 +344,8 @@ bool shortcut_install(const struct process *process, const struct thread *thread
 void shortcut_allow_file(const struct process *process, const struct thread *thread, int theirs);
 void shortcuts_forget_files(const struct process *process);
 void shortcuts_offer(struct process *process, const struct thread *thread, bool is_new_turn); /* before it continues */
-void shortcuts_notice(struct process *process, pid_t group); /* after its thread has stopped */
+bool shortcuts_have_woken(const struct process *process, pid_t group); /* a thread, since the last stop */
+void shortcuts_notice(struct process *process, pid_t group);           /* after its thread has stopped */
 
 /* server/sockets.c */
 sim_time sockets_next(const struct process *process);

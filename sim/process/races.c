@@ -76,6 +76,19 @@ bool races_step_back(struct process *process, struct thread *thread, sim_time *d
     return true;
 }
 
+bool races_have_passed_over(struct process *process, const struct thread *running) {
+    if (!process->races.are_wanted) {
+        return false;
+    }
+    for (uint32_t i = 0; i < process->thread_count; i++) {
+        const struct thread *other = &process->threads[i];
+        if (other != running && ((other->is_resting && other->has_stepped_back) || can_run(process, other))) {
+            return true;
+        }
+    }
+    return shortcuts_have_woken(process, running->group);
+}
+
 void races_release(struct process *process) {
     for (uint32_t i = 0; i < process->thread_count; i++) {
         struct thread *thread = &process->threads[i];

@@ -114,16 +114,13 @@ void thread_await_end(pid_t id, int *status) {
     }
 }
 
-static bool has_other_ready(const struct process *process, const struct thread *thread) {
+static bool has_other_ready(struct process *process, const struct thread *thread) {
     for (uint32_t i = 0; i < process->thread_count; i++) {
-        const struct thread *other = &process->threads[i];
-        const bool was_passed_over =
-            process->races.are_wanted && other->state == THREAD_WAITING && (other->is_resting || other->is_woken);
-        if ((thread_is_ready(other) || was_passed_over) && other != thread) {
+        if (thread_is_ready(&process->threads[i]) && &process->threads[i] != thread) {
             return true;
         }
     }
-    return false;
+    return races_have_passed_over(process, thread);
 }
 
 /* Only processor time counts, because a busy machine may delay any thread. */

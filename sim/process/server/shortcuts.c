@@ -219,6 +219,16 @@ void shortcuts_offer(struct process *process, const struct thread *thread, bool 
     }
 }
 
+bool shortcuts_have_woken(const struct process *process, pid_t group) {
+    const struct shared_page *page = page_of(process, group);
+    for (size_t i = 0; page != NULL && i < MOST_FUTEXES && page->futexes[i] != 0; i++) {
+        if (page->futexes[i] % 2 == 1) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void shortcuts_notice(struct process *process, pid_t group) {
     struct shared_page *page = page_of(process, group);
     if (page == NULL) {
