@@ -59,7 +59,7 @@ export class Timeline {
     /** @param {HTMLElement} place @param {import('./clock.js').Clock} clock */
     constructor(place, clock) {
         this.clock = clock;
-        this.from = 0; /* the time at the left edge: nothing happens before it */
+        this.from = 0; /* the time at the left edge: the last tick before anything happens */
         this.play = button('Pause', () => clock.play(!clock.isPlaying), 'main play');
         this.now = element('b', '', 'now');
         this.length = element('span', '', 'soft length');
@@ -98,8 +98,9 @@ export class Timeline {
 
     /** @param {import('./shapes.js').Board | undefined} board */
     show(board) {
-        const { lanes = [], bands = [], duration = 1, begins = 0, opening = 0 } = board ?? {};
-        this.from = Math.min(begins, opening, ...bands.map(band => band.from));
+        const { lanes = [], bands = [], duration = 1, begins = 0, opening = 0, axes = [] } = board ?? {};
+        const first = Math.min(begins, opening, ...bands.map(band => band.from));
+        this.from = axes[0]?.filter(({ at }) => at <= first).at(-1)?.at ?? 0;
         const percent = (/** @type {number} */ seconds) => `${100 * seconds / (duration - this.from)}%`, left = WIDTH * this.from / duration;
         write(this.length, board ? `of ${board.length}` : '');
         this.board = board;
@@ -132,13 +133,13 @@ export class Timeline {
 
     /** The left edge says when it is. The other ticks are those of the finest step that has room. */
     showAxis() {
-        const { duration = 1, axes = [], slices = [] } = this.board ?? {}, width = this.axis.clientWidth, pixels = width / (duration - this.from);
+        const { duration = 1, axes = [] } = this.board ?? {}, width = this.axis.clientWidth, pixels = width / (duration - this.from);
         const ticks = axes.find(([first, second]) => second && (second.at - first.at) * pixels >= TICK_ROOM) ?? [];
-        const first = { at: this.from, words: slices[Math.floor(this.from / duration * slices.length + 1e-6)] };
-        this.axis.replaceChildren(...[first, ...ticks.filter(({ at }) => (at - this.from) * pixels >= 0.9 * TICK_ROOM)].flatMap(({ at, words }) => {
+        const edge = axes[0]?.filter(({ at }) => at === this.from) ?? [];
+        this.axis.replaceChildren(...[...edge, ...ticks.filter(({ at }) => (at - this.from) * pixels >= 0.9 * TICK_ROOM)].map(({ at, words }) => {
             const tick = element('span', words, at === this.from ? 'is-first' : (duration - at) * pixels < TICK_ROOM / 3 ? 'is-last' : '');
             tick.style.left = `${(at - this.from) * pixels}px`;
-            return words ? [tick] : [];
+            return tick;
         }));
     }
 
