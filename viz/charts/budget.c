@@ -45,22 +45,32 @@ static void draw_alarms(const struct chart *chart, const struct budget *budget) 
     }
 }
 
+/* Where the next mark after `x` is drawn, or else the plot's right edge. */
+static double next_mark(const struct chart *chart, const struct budget *budget, double x) {
+    double next = chart->plot.x + chart->plot.width;
+    for (uint32_t i = 0; i < budget->alarm_count; i++) {
+        const double mark = chart_x(chart, fact_seconds(budget->alarms[i].from));
+        next = mark > x ? fmin(next, mark - BELL) : next;
+    }
+    return next;
+}
+
 /* Names the faults that were active when a true alarm began, where there is room. */
 static void name_causes(const struct chart *chart, const struct facts *facts, const struct budget *budget) {
-    const double right = chart->plot.x + chart->plot.width, y = chart->plot.y + chart->plot.height - 2 * BELL;
+    const double y = chart->plot.y + chart->plot.height - 2 * BELL;
     double free_from = chart->plot.x;
     for (const struct budget_alarm *alarm = budget->alarms; alarm < budget->alarms + budget->alarm_count; alarm++) {
         const double x = chart_x(chart, fact_seconds(alarm->from)) + 2 * BELL;
         struct text names = {0};
         for (uint32_t i = 0; i < facts->fault_count && !alarm->is_false && x >= free_from; i++) {
             if (facts->faults[i].from <= alarm->from && alarm->from <= facts->faults[i].until) {
-                text_add(&names, "%s%s", names.length > 0 ? " and " : "alarm during ", facts->faults[i].name);
+                text_add(&names, "%s%s", names.length > 0 ? " and " : "", facts->faults[i].name);
             }
         }
         const double width = names.length > 0 ? canvas_measure(chart->canvas, TYPE_AXIS, names.bytes) : 0;
-        if (width > 0 && x + width <= right) {
+        if (width > 0 && x + width <= next_mark(chart, budget, x - BELL)) {
             canvas_text(chart->canvas, x, y, ANCHOR_START, TYPE_AXIS, INK_VERMILION, names.bytes);
-            free_from = x + width + 3 * BELL;
+            free_from = x + width;
         }
         text_free(&names);
     }

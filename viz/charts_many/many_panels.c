@@ -69,8 +69,9 @@ struct chart_axis many_axis_for(const struct many_metric *metric, const char *ti
 void many_name(const struct many_metric *metric, char *text, size_t size) {
     char window[80];
     const bool is_whole = strcmp(metric->window, "all") == 0;
-    snprintf(text, size, "%.*s%s%s", MOST_NAME_BYTES, metric_label_words(metric->name).text, is_whole ? "" : " ",
-             is_whole ? "" : measures_window_words(metric->window, window, sizeof window));
+    const struct phrase label = metric_label_words(metric->name);
+    snprintf(text, size, "%.*s%s%s", MOST_NAME_BYTES, metric->words != NULL ? metric->words : label.text,
+             is_whole ? "" : " ", is_whole ? "" : measures_window_words(metric->window, window, sizeof window));
 }
 
 void many_title(const struct many_metric *metric, char *text, size_t size) {

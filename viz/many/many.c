@@ -3,6 +3,7 @@
 #include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/measure/metric.h"
+#include "sim/scenario/scenario.h"
 
 #include <ctype.h>
 #include <math.h>
@@ -82,6 +83,36 @@ const char *many_label_of(struct many *many, const char *path) {
     const char *kept = arena_text(&many->arena, label.bytes);
     text_free(&label);
     return kept;
+}
+
+/* ---- Metrics in words ---- */
+
+static const char *words_of_time(struct many *many, const char *name, const struct model *model) {
+    static const char *const statistics[][2] = {
+        {".p50", "median"}, {".p99", "p99 of the"}, {".mean", "mean"}, {".max", "longest"}};
+    const size_t most_bytes = 50; /* a longer description is no title */
+    uint32_t metric, statistic;
+    if (!metric_find_own(name, model, &metric, &statistic) || model->metrics[metric].meaning == NULL) {
+        return NULL;
+    }
+    const char *meaning = model->metrics[metric].meaning;
+    const size_t length = strcspn(meaning, ".");
+    for (size_t i = 0; i < sizeof statistics / sizeof statistics[0]; i++) {
+        if (strncmp(meaning, "Time ", strlen("Time ")) == 0 && length <= most_bytes &&
+            strcmp(strrchr(name, '.'), statistics[i][0]) == 0) {
+            return arena_format(&many->arena, "%s t%.*s", statistics[i][1], (int)length - 1, meaning + 1);
+        }
+    }
+    return NULL;
+}
+
+void many_take_words(struct many *many, const struct model_list *models) {
+    for (uint32_t m = 0; m < many->metric_count; m++) {
+        struct many_metric *metric = &many->metrics[m];
+        for (uint32_t i = 0; i < models->count && metric->words == NULL && strchr(metric->name, '/') == NULL; i++) {
+            metric->words = words_of_time(many, metric->name, models->models[i]);
+        }
+    }
 }
 
 /* ---- Results ---- */

@@ -9,6 +9,7 @@
 
 #include <stdint.h>
 
+struct model_list;
 struct store;
 
 struct many_axis {     /* a setting that varies between points */
@@ -35,6 +36,7 @@ struct many_value { /* a metric at one point */
 
 struct many_metric {
     const char *name, *window;
+    const char *words; /* a model's own words for it; NULL: they follow from its name */
     enum unit unit;
     bool more_is_better;
     struct many_value *values; /* by point */
@@ -94,6 +96,9 @@ struct many *many_of_comparison(const char *name, const char *json, struct text 
 
 /* "disk sync time of store" for "systems.store.disk.sync". */
 const char *many_label_of(struct many *many, const char *path);
+
+/* Takes words for the times that models measure from their descriptions: "median time until a page arrives". */
+void many_take_words(struct many *many, const struct model_list *models);
 
 struct many *many_new(void);
 void many_free(struct many *many);

@@ -48,6 +48,7 @@ enum exit_status page_write_store(const char *command, const char *path, struct 
     if (many == NULL) {
         fprintf(stderr, "spacelike %s: %s", command, error.bytes);
     } else {
+        many_take_words(many, built_in_models());
         html_many_report(many, choice, origin, &page);
         status = page_write(command, path, &page, say_to);
     }

@@ -246,6 +246,7 @@ static enum exit_status write_report(const struct comparison *comparison, const 
     if (many != NULL) {
         struct many_choice choice = {plan->metrics, plan->metric_count, comparison->window};
         struct page_origin origin = page_origin_of(comparison->again.bytes, wall_seconds() - comparison->started);
+        many_take_words(many, built_in_models());
         html_many_report(many, &choice, &origin, &page);
         status = page_write(comparison->command, comparison->report, &page, json ? stderr : stdout);
     } else {

@@ -43,7 +43,8 @@ static bool check_choice(const struct view_order *order, const struct many *many
     return true;
 }
 
-static enum exit_status draw(const struct view_order *order, const struct many *many) {
+static enum exit_status draw(const struct view_order *order, struct many *many) {
+    many_take_words(many, built_in_models());
     const char *names[VIEW_MOST_PICTURES], *others[VIEW_MOST_PICTURES];
     bool is_listed[VIEW_MOST_PICTURES];
     for (uint32_t i = 0; i < many_picture_count; i++) {

@@ -227,6 +227,18 @@ START_TEST(a_sweep_draws_what_moved_most_and_nothing_that_stayed) {
 }
 END_TEST
 
+START_TEST(a_model_s_time_has_the_model_s_words) {
+    static const struct model_metric metrics[] = {{"first.time", "Time until a page arrives."}, {NULL, NULL}};
+    const struct model model = {.name = "toy", .metrics = metrics}, *const all[] = {&model};
+    struct many *many = made_many(&(struct many_shape){.axes = 1, .values = {2}, .runs = 5});
+    many->metrics[0].name = "toy.first.time.p50";
+    many_take_words(many, &(struct model_list){all, 1});
+    ck_assert_str_eq(many->metrics[0].words, "median time until a page arrives");
+    ck_assert_ptr_null(many->metrics[1].words);
+    many_free(many);
+}
+END_TEST
+
 START_TEST(a_varied_setting_is_named_in_words) {
     static const char *const labels[][2] = {{"network.links.0.latency.lognormal.median", "median latency of link 1"},
                                             {"systems.store.disk.sync", "disk sync time of store"},
@@ -435,6 +447,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, metrics_that_differ_come_first);
     tcase_add_test(tests, a_sweep_draws_what_moved_most_and_nothing_that_stayed);
     tcase_add_test(tests, a_varied_setting_is_named_in_words);
+    tcase_add_test(tests, a_model_s_time_has_the_model_s_words);
     tcase_add_test(tests, published_figures_stand_beside_ours);
     tcase_add_test(tests, the_json_of_a_comparison_is_read);
     tcase_add_test(tests, what_it_was_made_for_is_drawn_where_nothing_usual_is);
