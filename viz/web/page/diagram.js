@@ -8,7 +8,7 @@ import { element, group, shape, write } from './dom.js';
 import { drag } from './drag.js';
 import { gridFor, layOut, MOST_COLUMNS } from './layout.js';
 import { leaves, showMenu } from './menu.js';
-import { along, distance, freePlace, middle, route } from './routes.js';
+import { along, distance, freePlace, gap, middle, route } from './routes.js';
 import { Zoom } from './zoom.js';
 
 /**
@@ -25,7 +25,7 @@ import { Zoom } from './zoom.js';
  * @property {(places: Places) => void} [onMove]
  */
 
-const NARROW = 600, MARGIN = 18, LEAST_HEIGHT = 108, MOST_WIDTH = 300, TRAVEL_MS = 700;
+const NARROW = 600, MARGIN = 18, LEAST_HEIGHT = 108, MOST_WIDTH = 300, NEAR = 40, TRAVEL_MS = 700;
 const LABEL_SHARES = [0.5, 0.62, 0.38, 0.75, 0.25, 0.87, 0.13]; /* of an arrow's length */
 const STEPS = /** @type {Record<string, [number, number]>} */ ({ ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] });
 
@@ -214,7 +214,7 @@ export class Diagram {
         this.place.classList.toggle('is-downward', isDownward);
         const columns = Math.max(...Object.values(this.cells).map(cell => cell[0] + 1), 1);
         const [widths, heights] = this.sizeBoxes(Math.max(Math.min(Math.floor((room - (columns - 1) * leastGap) / columns), 196), leastWidth), isDownward);
-        const before = (/** @type {number[]} */ sizes, /** @type {number} */ count, gap = 0) => sizes.slice(0, count).reduce((sum, size) => sum + size + gap, 0);
+        const before = (/** @type {number[]} */ sizes, /** @type {number} */ count, space = 0) => sizes.slice(0, count).reduce((sum, size) => sum + size + space, 0);
         const gapX = columns > 1 ? Math.max(Math.min((room - before(widths, columns)) / (columns - 1), 150), leastGap) : leastGap;
         const used = before(widths, columns, gapX) - gapX, width = Math.max(used, room), height = before(heights, heights.length, gapY) - gapY + 2 * MARGIN;
         Object.assign(this.grid, { pitchX: (used + gapX) / columns, pitchY: (height - 2 * MARGIN + gapY) / heights.length });
@@ -296,8 +296,11 @@ export class Diagram {
         for (const x of zoom.isZoomed() ? [] : [...edges, ...Array.from({ length: room / 24 }, (_, step) => 24 * step)]) {
             for (let y = 0; y < high; y += 12) places.push({ x, y, width, height: height + 16 });
         }
-        const far = (/** @type {Rect} */ place) => (box ? distance(middle(place), middle(scaled(box))) : 0) + (edges.has(place.x) ? 0 : 60);
-        const found = freePlace(places.sort((a, b) => far(a) - far(b)), this.taken.map(scaled), this.arrowPoints().map(point), { x: 0, y: 0, width: room, height: high });
+        const own = box && scaled(box), all = [...this.rects.values()].map(scaled);
+        const isAtOther = (/** @type {Rect} */ place) => own && all.some(other => gap(place, other) < Math.min(gap(place, own), NEAR)); /* it would seem to be about that box */
+        const far = (/** @type {Rect} */ place) => (own ? distance(middle(place), middle(own)) : 0) + (edges.has(place.x) ? 0 : 60) + (isAtOther(place) ? 400 : 0);
+        const ranked = places.map(place => ({ place, cost: far(place) })).sort((a, b) => a.cost - b.cost).map(({ place }) => place);
+        const found = freePlace(ranked, this.taken.map(scaled), this.arrowPoints().map(point), { x: 0, y: 0, width: room, height: high });
         note.classList.toggle('is-below', !found);
         if (found) put(note, { x: found.x, y: found.y + 8 });
         if (found || zoom.isZoomed() || note.offsetHeight <= this.noteRoom) return;

@@ -15,6 +15,8 @@ const CURVE_POINTS = 28, CORNER = 16, PORT_GAP = 20;
 export const middle = box => ({ x: box.x + box.width / 2, y: box.y + box.height / 2 });
 /** @param {Point} a @param {Point} b */
 export const distance = (a, b) => Math.hypot(a.x - b.x, a.y - b.y);
+/** The distance between the edges of two rectangles. @param {Rect} a @param {Rect} b */
+export const gap = (a, b) => Math.hypot(Math.max(a.x - b.x - b.width, b.x - a.x - a.width, 0), Math.max(a.y - b.y - b.height, b.y - a.y - a.height, 0));
 /** @param {Point} a @param {Point} b @param {number} share */
 const between = (a, b, share) => ({ x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share });
 /** @param {Point[]} line */
