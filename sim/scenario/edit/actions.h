@@ -108,6 +108,9 @@ void offer_verb_fields(struct outline *outline, const struct step_part *step);
 void offer_other_verbs(struct outline *outline, const struct arrow *arrow); /* if it stands for a single step */
 bool step_set_verb(struct sketch *sketch, const char *path, const char *name);
 
+/* "uses" needs an object with "system" before it can take a pool or retries. `path` is below "uses": "db.pool". */
+void prepare_use(struct sketch *sketch, cJSON *system, const char *path);
+
 /* ---- retries.c. A path is that of a workload, or of a member of a service's "uses". ---- */
 
 /* `to` is NULL, or the name that ends each label. */
@@ -116,6 +119,9 @@ const char *call_words(struct sketch *sketch, const char *path); /* "3 attempts 
 int64_t call_attempts(struct sketch *sketch, const char *path);
 const char *call_path_of(struct sketch *sketch, const char *setting); /* NULL: it brings no other times along */
 void call_fit_times(struct sketch *sketch, const char *path, int64_t old_attempts);
+/* A call that waits as long as its caller does fails too late for anything to follow, so this gives it half that time.
+ * Returns the new timeout in words, or NULL if none was needed. */
+const char *call_leave_time(struct sketch *sketch, cJSON *service, const char *use);
 
 /* ---- traits.c ---- */
 

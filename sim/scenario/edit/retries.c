@@ -181,3 +181,17 @@ void call_fit_times(struct sketch *sketch, const char *path, int64_t old_attempt
     sketch->said = sketch_format(sketch, "Up to %.0f attempts now, of %s each and %s in all", (double)times.attempts,
                                  spoken(sketch, times.timeout), spoken(sketch, times.deadline));
 }
+
+const char *call_leave_time(struct sketch *sketch, cJSON *service, const char *use) {
+    const char *path = sketch_format(sketch, "systems.%s.uses.%s", service->string, use);
+    const struct call_times times = times_at(sketch, path);
+    if (!times.is_bounded || times.timeout > 0 ||
+        tree_member(setting_find(sketch->tree, path, NULL), "deadline") != NULL) {
+        return NULL;
+    }
+    const int64_t timeout = share_of_deadline(times.deadline, 1);
+    prepare_use(sketch, service, sketch_format(sketch, "%s.deadline", use));
+    tree_put(sketch, tree_member(tree_member(service, "uses"), use), "deadline",
+             tree_new_text(written(sketch, timeout)));
+    return spoken(sketch, timeout);
+}

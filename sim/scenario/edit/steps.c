@@ -320,6 +320,9 @@ void offer_step_actions(struct outline *outline, const struct step_part *step) {
     }
     outline->help = "Adds steps that run only in this case";
     offer_menu(outline, "+ What if");
+    if (tree_element(step->item, "if_missing") != NULL && tree_member(step->item, "on_error") == NULL) {
+        offer_change(outline, "if it fails: as if it were missing", step, "'branch': 'on_error', 'as': 'if_missing'");
+    }
     for (size_t i = 0; i < sizeof branches / sizeof branches[0]; i++) {
         bool is_fit = branches[i].kinds != NULL ? step_is(step, branches[i].kinds)
                                                 : !step_is(step, "sequence return compute wait background");
@@ -378,6 +381,23 @@ static void add_branch(struct sketch *sketch, const struct step_part *step, cons
     }
     tree_put(sketch, step->item, key, tree_new("%s", refuses ? "[{'return': 'rejected'}]" : "[]"));
     sketch->said = sketch_format(sketch, "Added the branch \"%s\"", branch_words(key));
+    if (text_is(key, "on_error") && step->target.system != NULL && !step->handler->is_consumer) {
+        const char *timeout = call_leave_time(sketch, step->handler->service, step->target.prefix);
+        if (timeout != NULL) {
+            sketch->said = sketch_format(sketch, "%s. Calls to %s now fail after %s, so that time is left for it",
+                                         sketch->said, step->target.prefix, timeout);
+        }
+    }
+}
+
+/* The steps after a failure are those after a miss, without those that need the system that has failed. */
+static void copy_miss(const struct parts *parts, const struct step_part *step) {
+    for (uint32_t i = 0; i < parts->step_count; i++) {
+        const struct step_part *inner = parts->steps[i];
+        if (inner->list == tree_member(step->item, "if_missing") && inner->target.system != step->target.system) {
+            tree_insert(tree_member(step->item, "on_error"), NULL, tree_copy(inner->item));
+        }
+    }
 }
 
 bool edit_change_step(struct sketch *sketch, const cJSON *edit) {
@@ -393,6 +413,9 @@ bool edit_change_step(struct sketch *sketch, const cJSON *edit) {
         wrap(sketch, step, wrapper);
     } else if (branch_words(tree_text(edit, "branch")) != NULL && cJSON_IsObject(step->item)) {
         add_branch(sketch, step, tree_text(edit, "branch"));
+        if (text_is(tree_text(edit, "branch"), "on_error") && text_is(tree_text(edit, "as"), "if_missing")) {
+            copy_miss(&parts, step);
+        }
     } else if (text_is(tree_text(edit, "kind"), "insert") && step_is(step, "append")) {
         tree_put(sketch, step->item, "key", tree_new_text("id"));
         tree_set_key(step->argument, tree_text(edit, "kind"));

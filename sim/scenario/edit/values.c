@@ -97,8 +97,7 @@ static const char *whole_groups(struct sketch *sketch, const cJSON *system, cons
                : typed;
 }
 
-/* "uses" needs an object with "system" before it can take a pool or retries. */
-static void prepare_use(struct sketch *sketch, cJSON *system, const char *path) {
+void prepare_use(struct sketch *sketch, cJSON *system, const char *path) {
     const char *name = sketch_format(sketch, "%.*s", (int)strcspn(path, "."), path);
     cJSON *use = tree_member(tree_member(system, "uses"), name);
     if (path[strlen(name)] == '.' && !cJSON_IsObject(use)) {

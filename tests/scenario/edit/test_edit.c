@@ -43,6 +43,19 @@ START_TEST(a_url_shortener_is_drawn_broken_and_repaired) {
 }
 END_TEST
 
+/* The database then gets every read, and the timeout leaves the users time to wait for it. */
+START_TEST(a_service_can_do_without_its_cache) {
+    drawing_open(&drawing, NULL);
+    drawing_click(&drawing, "api", "Connect to/a new database");
+    drawing_click(&drawing, "api>db", "Put a cache here");
+    drawing_click(&drawing, "systems.api.endpoints.get.1", "+ What if/if it fails: as if it were missing");
+    ck_assert_ptr_nonnull(strstr(drawing_words(&drawing), "Calls to cache now fail after 500 ms"));
+    EXPECT_TEXT("\"deadline\": \"500ms\"");
+    ck_assert_ptr_nonnull(drawing_find(drawing.outline, "id", "systems.api.endpoints.get.1.on_error.0"));
+    ck_assert_ptr_null(drawing_find(drawing.outline, "id", "systems.api.endpoints.get.1.on_error.1"));
+}
+END_TEST
+
 /* Takes back the edit that asked, as the page does. */
 static void connect_and_answer(const char *id, const char *labels, const char *answer, const char *inner) {
     char *before = memory_text(drawing.text);
@@ -365,6 +378,7 @@ static Suite *make_suite(void) {
     TCase *tests = tcase_create("edits");
     tcase_add_checked_fixture(tests, NULL, close_drawing);
     tcase_add_test(tests, a_url_shortener_is_drawn_broken_and_repaired);
+    tcase_add_test(tests, a_service_can_do_without_its_cache);
     tcase_add_test(tests, a_checkout_loses_orders_and_then_charges_twice);
     tcase_add_test(tests, a_copy_starts_with_the_rows_of_its_original);
     tcase_add_test(tests, a_step_changes_its_verb_and_reads_a_list);

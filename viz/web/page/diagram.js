@@ -277,7 +277,8 @@ export class Diagram {
                 .flatMap(({ x, y }) => offsets.map(([right, down]) => ({ x: x + right, y: y + down, width, height })));
             const beside = at([[-width / 2, -height - 12], [13, -height / 2], [-width - 13, -height / 2], [-width / 2, 12], [-width - 4, -height - 6],
                 [4, -height - 6], [-width - 4, 6], [4, 6]]);
-            const found = width > 0 && (freePlace(beside, this.taken, points, bounds) ?? freePlace([...at([[-width / 2, -height / 2]]), ...beside], this.taken, [], bounds));
+            const found = width > 0 && (freePlace(beside, this.taken, points, bounds) ?? freePlace([...at([[-width / 2, -height / 2]]), ...beside], this.taken, [], bounds)
+                ?? freePlace(at([3, 4, 5, 6].map(lines => [-width / 2, -height - 16 * lines])), this.taken, points, bounds)); /* above two boxes that stand close */
             label.hidden = !found;
             if (found) this.taken.push(found);
             if (found) put(label, found);
