@@ -55,8 +55,8 @@ class Cluster {
     }
 
     showMoment() {
-        const { moment, hasPreview } = this.session;
-        if (!moment || hasPreview) return; /* a preview races through the run that is being made */
+        const { moment, run } = this.session;
+        if (!moment || !run) return; /* a preview races through the run that is being made */
         const users = moment.boxes[this.users.id], states = moment.boxes[this.store.id].nodes;
         write(this.clients.children[0], users.number);
         write(this.clients.children[1], users.detail);
