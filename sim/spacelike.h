@@ -805,6 +805,13 @@ enum probe_kind {
     /* Content a has reached b of its c readers; any node of the system may report this. If b and c are 0, the content
      * has just been published, and no reader has it yet. */
     PROBE_REACH,
+    /* The node now refuses ballots (terms, views, epochs) below b for slot a, which is 0 if they hold for all slots. In
+     * ballot b, it has voted for node c, or NODE_NONE. Publish this at each change, and after each restart. */
+    PROBE_PROMISE,
+    /* The node relies on a promise of node c for ballot b of slot a, or on c's vote for it in that ballot. These three
+     * kinds are left out of the trace hash. */
+    PROBE_COUNT_PROMISE,
+    PROBE_COUNT_VOTE,
     PROBE_KIND_COUNT
 };
 

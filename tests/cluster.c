@@ -81,8 +81,10 @@ struct test_cluster *cluster_make(const struct test_options *options) {
     test->cluster = cluster_new(test->world, &test->config);
     test->client = test->config.node_count;
     test->invariants = invariants_new(world_state(test->world), 0, test->config.node_count, name_of, test);
-    cluster_observe(test->cluster,
-                    (struct cluster_observer){.context = test, .probe = keep_probe, .crashed = note_crash});
+    cluster_observe(test->cluster, (struct cluster_observer){.context = test,
+                                                             .probe = keep_probe,
+                                                             .ignored_probes = INVARIANT_PROMISE_PROBES,
+                                                             .crashed = note_crash});
     cluster_on_reply(test->cluster, keep_reply, test);
     return test;
 }

@@ -548,6 +548,7 @@ foreach name : [
   'study/baseline/baseline',
   'search/hunt/found_bugs',
   'search/hunt/triggers',
+  'search/hunt/promises',
   'search/hunt/false_alarms',
   'runs/stored_runs',
   'runs/violations',

@@ -146,6 +146,7 @@ static void inspect(const void *state, struct inspector *to) {
     to->number(to, "synced", chain->is_synced);
     to->number(to, "last index", (int64_t)chain->log.count);
     to->number(to, "committed index", (int64_t)chain->committed);
+    to->text(to, "lease", chain_has_lease(to->self, chain) ? "held" : "expired");
 }
 
 /* Returns the newest version, which will travel down the chain unless something interferes. */

@@ -18,6 +18,7 @@ void ballot_enter(struct node *node, struct ballot *ballot, uint64_t term, node_
     ballot->term = term;
     ballot->voted_for = voted_for;
     ballot->ticket = node_record_put(node, ballot->record, &record, sizeof record);
+    node_probe(node, PROBE_PROMISE, 0, term, voted_for);
 }
 
 /* A log entry may survive a crash although the term that was written before it does not. In that case the node has sent
@@ -34,6 +35,7 @@ void ballot_recover(struct node *node, struct ballot *ballot, uint64_t last_term
     }
     /* Raft figure 2: no entry is from a later term than the current one. */
     assert(ballot->term >= last_term);
+    node_probe(node, PROBE_PROMISE, 0, ballot->term, ballot->voted_for);
 }
 
 void ballot_stand(struct node *node, struct ballot *ballot) {

@@ -87,6 +87,13 @@ static uint32_t checksum(const struct ep_instance *instance) {
     return (uint32_t)probe_hash_words(0, words, sizeof words / sizeof words[0]);
 }
 
+/* A committed instance takes part in no ballot any more. */
+static void publish_promise(struct node *node, const struct ep_instance *instance) {
+    if (instance->status != EP_COMMITTED) {
+        node_probe(node, PROBE_PROMISE, instance->slot, instance->promised, NODE_NONE);
+    }
+}
+
 disk_ticket ep_save(struct node *node, struct ep_instance *instance) {
     assert(instance->accepted_in <= instance->promised); /* Sutra 2020: to accept in a ballot is to promise it */
     assert(instance->status == EP_NONE || instance->has_command || instance->is_noop);
@@ -95,6 +102,7 @@ disk_ticket ep_save(struct node *node, struct ep_instance *instance) {
         node_disk_extra(node, instance->command.value_bytes);
         instance->has_written_command = true;
     }
+    publish_promise(node, instance);
     instance->checksum = checksum(instance);
     return node_log_append(node, instance, RECORD_BYTES);
 }
@@ -127,7 +135,9 @@ static void execute_restored(struct node *node, struct epaxos *ep) {
     for (uint64_t round = 1; round <= rounds; round++) {
         for (uint32_t i = 0; i < ep->nodes; i++) {
             while (done[i] * rounds < round * ep->spaces[i].count) {
-                if (ep->spaces[i].instances[done[i]++].status == EP_COMMITTED) {
+                const struct ep_instance *instance = &ep->spaces[i].instances[done[i]++];
+                publish_promise(node, instance);
+                if (instance->status == EP_COMMITTED) {
                     ep_execute(node, ep, ep_slot(ep, i, done[i]));
                 }
             }

@@ -137,6 +137,7 @@ void ep_on_prepare_ok(struct node *node, struct epaxos *ep, const struct message
         (attempt->quorum >> from & 1) != 0) {
         return;
     }
+    node_probe(node, PROBE_COUNT_PROMISE, report->slot, report->ballot, message->from);
     bool is_leader = from == ep_place(ep, report->slot);
     if (attempt->phase != EP_PREPARING) {
         /* A late reply may also end a try-pre-accept, as if it had arrived in time. */

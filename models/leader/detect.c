@@ -151,6 +151,7 @@ void leader_on_ballot(struct node *node, struct leader_node *ld, const struct me
             leader_become_follower(node, ld, asked->epoch, NODE_NONE);
         }
         is_granted = grant(node, ld, message->from, asked);
+        node_probe(node, PROBE_PROMISE, 0, ld->epoch, ld->voted_for);
     } else if (!hears) {
         is_granted = asked->epoch > ld->epoch && has_all(ld, asked);
     }
@@ -171,6 +172,9 @@ void leader_on_ballot(struct node *node, struct leader_node *ld, const struct me
 
 static void count_vote(struct node *node, struct leader_node *ld, size_t voter) {
     assert(voter != ld->self || node_disk_done(node, ld->epoch_ticket)); /* a vote counts once it is durable */
+    if (ld->role == LEADER_CANDIDATE) {
+        node_probe(node, PROBE_COUNT_VOTE, 0, ld->epoch, node_peer(node, voter));
+    }
     ld->peers[voter].has_granted = true;
     if (granted(ld) < votes_needed(node)) {
         return;

@@ -51,6 +51,7 @@ static void recover(struct node *node, void *state) {
         ld->voted_for = NODE_NONE;
         leader_save_epoch(node, ld);
     }
+    node_probe(node, PROBE_PROMISE, 0, ld->epoch, ld->voted_for);
     /* The node may have acknowledged a message just before the crash, and the leader's lease may rely on that. */
     ld->has_heard = true;
     ld->last_led_epoch = ld->epoch;

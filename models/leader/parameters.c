@@ -177,6 +177,7 @@ const struct claim leader_claims[] = {
     {"writes-follow-reads", HONEST_FAULTS, UNSAFE "; or reads is any or bounded; or reads is leader and " UNFENCED},
     {"linearizable", HONEST_FAULTS,
      UNSAFE "; or reads is not leader; or " UNFENCED "; or a clock drifts by more than max_clock_drift_ppm"},
+    {"promises-kept", HONEST_FAULTS, NO_BUG},
     {NULL, NULL, NULL},
 };
 
@@ -220,7 +221,8 @@ static bool is_one_of(const char *check, const char *const *names) {
 }
 
 bool leader_claim_stands(const struct claim *claim, const void *given, size_t nodes) {
-    static const char *const always[] = {"election-safety", "leader-append-only", "log-matching", NULL};
+    static const char *const always[] = {"election-safety", "leader-append-only", "log-matching", "promises-kept",
+                                         NULL};
     static const char *const led[] = {"progress", "convergence", "expiry", NULL};
     static const char *const sessions[] = {"read-your-writes", "monotonic-reads", "monotonic-writes",
                                            "writes-follow-reads", NULL};

@@ -23,6 +23,7 @@ void leader_publish_role(struct node *node, struct leader_node *ld) {
         ld->published_role = shown[ld->role];
         ld->published_epoch = ld->epoch;
         node_probe(node, PROBE_ROLE, ld->published_role, ld->epoch, 0);
+        node_probe(node, PROBE_PROMISE, 0, ld->epoch, ld->voted_for);
     }
 }
 

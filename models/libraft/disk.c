@@ -7,7 +7,14 @@
 
 #include <assert.h>
 
+static void publish_promise(const struct libraft *lr) {
+    uint64_t server = lr->metadata.voted_for;
+    node_id vote = server != 0 && server <= node_count(lr->node) ? node_peer(lr->node, (size_t)server - 1) : NODE_NONE;
+    node_probe(lr->node, PROBE_PROMISE, 0, lr->metadata.term, vote);
+}
+
 void lr_save_metadata(struct libraft *lr) {
+    publish_promise(lr);
     lr->metadata_ticket = node_record_put(lr->node, LR_RECORD_METADATA, &lr->metadata, sizeof lr->metadata);
 }
 
@@ -82,6 +89,7 @@ int lr_load(struct raft_io *io, raft_term *term, raft_id *voted_for, struct raft
         lr->metadata.voted_for = 0;
         lr_save_metadata(lr);
     }
+    publish_promise(lr);
     *term = lr->metadata.term;
     *voted_for = lr->metadata.voted_for;
     *start_index = lr->first_index;

@@ -200,6 +200,9 @@ void lr_on_message(struct libraft *lr, const struct message *message) {
     case LR_VOTE_RESULT:
         read.request_vote_result = (struct raft_request_vote_result){
             .term = words[0], .vote_granted = words[1] != 0, .pre_vote = (raft_tribool)words[2]};
+        if (read.request_vote_result.vote_granted && read.request_vote_result.pre_vote == raft_tribool_false) {
+            node_probe(lr->node, PROBE_COUNT_VOTE, 0, words[0], message->from);
+        }
         break;
     case LR_INSTALL:
         read.install_snapshot = read_snapshot(message->body);

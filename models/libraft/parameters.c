@@ -102,6 +102,7 @@ const struct claim lr_claims[] = {
     CLAIM("no-lost-writes"),
     CLAIM("exactly-once"),
     {"progress", MACHINE_FAULTS, NO_BUG "; or messages and syncs take as long as an election timeout (Raft 5.6)"},
+    CLAIM("promises-kept"),
     {NULL, NULL, NULL},
 };
 

@@ -23,6 +23,7 @@ const struct claim lg_claims[] = {
     {"exactly-once", SPACELIKE_BENIGN_FAULTS,
      NO_BUG "; or acks is not all, idempotence is off, unclean_election or compaction is on, or retention is set; or "
             "consumers do not acknowledge with the outcome, or clients retry"},
+    {"promises-kept", SPACELIKE_BENIGN_FAULTS, NO_BUG},
     {NULL, NULL, NULL},
 };
 

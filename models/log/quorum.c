@@ -42,9 +42,15 @@ static void send_others(struct node *node, const struct lg_node *lg, disk_ticket
 
 /* ---- Roles ---- */
 
+static void publish_promise(struct node *node, const struct lg_quorum *quorum) {
+    bool has_voted = quorum->voted_for != 0 && quorum->voted_for <= node_count(node);
+    node_probe(node, PROBE_PROMISE, 0, quorum->term, has_voted ? node_peer(node, quorum->voted_for - 1) : NODE_NONE);
+}
+
 static void save_term(struct node *node, struct lg_quorum *quorum) {
     struct term_record record = {.term = quorum->term, .voted_for = quorum->voted_for};
     quorum->term_ticket = node_record_put(node, LG_RECORD_TERM, &record, sizeof record);
+    publish_promise(node, quorum);
 }
 
 static void await_controller(struct node *node) {
@@ -196,6 +202,9 @@ void lg_on_vote_reply(struct node *node, struct lg_node *lg, const struct messag
         become_follower(node, quorum, reply->term);
     } else if (reply->is_granted && quorum->role == (reply->is_probe ? LG_PROSPECT : LG_CANDIDATE) &&
                (reply->is_probe || reply->term == quorum->term)) {
+        if (!reply->is_probe) {
+            node_probe(node, PROBE_COUNT_VOTE, 0, reply->term, message->from);
+        }
         quorum->votes |= 1u << node_peer_index(node, message->from);
         if (is_majority(lg, quorum->votes)) {
             (reply->is_probe ? become_candidate : become_controller)(node, lg);
@@ -355,6 +364,7 @@ void lg_quorum_recover(struct node *node, struct lg_node *lg) {
         quorum->term = term->term;
         quorum->voted_for = term->voted_for;
     }
+    publish_promise(node, quorum);
     const struct lg_image *image = node_record_get(node, LG_RECORD_IMAGE, &bytes);
     if (image != NULL && bytes == image_bytes(quorum->image) && is_whole(lg, image, quorum->image->count)) {
         memcpy(quorum->image, image, bytes);

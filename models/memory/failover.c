@@ -181,6 +181,7 @@ void memory_on_vote(struct node *node, struct memory_node *mem, const struct mes
     config->epoch = config->voted = asked->epoch;
     memory_save_config(node, mem);
     node_probe(node, PROBE_VOTE, message->from, asked->epoch, 0);
+    node_probe(node, PROBE_PROMISE, 0, config->voted, NODE_NONE);
     assert(mem->config_ticket > before); /* Redis Cluster: lastVoteEpoch is on disk before the vote is sent */
     node_send_after(node, mem->config_ticket, message->from,
                     (struct outgoing){MEMORY_VOTE_REPLY, MEMORY_HEADER_BYTES, asked, sizeof *asked});
@@ -191,6 +192,7 @@ void memory_on_vote_reply(struct node *node, struct memory_node *mem, const stru
     if (vote->epoch != mem->stands_in) {
         return;
     }
+    node_probe(node, PROBE_COUNT_PROMISE, 0, vote->epoch, message->from);
     uint32_t votes = 0;
     mem->peers[node_peer_index(node, message->from)].has_granted = true;
     for (uint32_t i = 0; i < mem->nodes; i++) {

@@ -85,6 +85,7 @@ const struct claim memory_claims[] = {
     {"linearizable", RESTARTED, ALONE NOT_WRITTEN},
     {"strict-serializable", KEPT, ALONE},
     {"strict-serializable", RESTARTED, ALONE NOT_WRITTEN},
+    {"promises-kept", RESTARTED, NULL},
     {NULL, NULL, NULL},
 };
 
@@ -108,6 +109,9 @@ bool memory_claim_stands(const struct claim *claim, const void *given, size_t no
     (void)nodes;
     if (strcmp(claim->check, "progress") == 0) {
         return params->most_keys == 0;
+    }
+    if (strcmp(claim->check, "promises-kept") == 0) {
+        return true;
     }
     if (strcmp(claim->check, "expiry") == 0) {
         return params->clock == MEMORY_MONOTONIC;

@@ -90,6 +90,7 @@ static bool has_promises(const struct node *node, const struct paxos *px) {
 
 void px_become_leader(struct node *node, struct paxos *px) {
     assert(px->role == PX_CANDIDATE && has_promises(node, px) && node_disk_done(node, px->promise_ticket));
+    node_probe(node, PROBE_COUNT_PROMISE, 0, px->ballot, node_self(node));
     px->role = PX_LEADER;
     px_mark_victory(node, px);
     px->leader = node_self(node);

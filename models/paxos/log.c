@@ -73,6 +73,7 @@ void px_recover(struct node *node, struct paxos *px) {
     }
     durable_log_recovered(node, &px->log);
     px->highest = px->promised > px->highest ? px->promised : px->highest;
+    node_probe(node, PROBE_PROMISE, 0, px->promised, NODE_NONE);
     for (uint64_t at = px->decided + 1; at <= decided && px_slot_find(px, at) != NULL; at++) {
         px_note_decided(node, px, at);
     }

@@ -144,6 +144,9 @@ static void inspect(const void *state, struct inspector *to) {
         to->number(to, "proposed operations", px->waiters.count);
         to->number(to, "waiting operations", px->queue_count);
     }
+    if (px->role == PX_LEADER && px_params(to->self)->reads == PX_READS_LEASE) {
+        to->text(to, "lease", px_holds_lease(to->self, px) ? "held" : "expired");
+    }
     to->number(to, "waiting reads", px->read_count);
     to->number(to, "decided keys", px->decrees.count);
 }

@@ -148,7 +148,7 @@ void px_on_accepted(struct node *node, struct paxos *px, const struct message *m
 void px_heartbeat(struct node *node, struct paxos *px);
 /* Makes all possible progress: counts acceptors, decides slots, and proposes waiting operations. */
 void px_go_on(struct node *node, struct paxos *px);
-bool px_holds_lease(const struct node *node, struct paxos *px);
+bool px_holds_lease(const struct node *node, const struct paxos *px);
 
 /* ---- learn.c: what is decided, and which nodes lack it ---- */
 void px_note_decided(struct node *node, struct paxos *px, uint64_t slot);

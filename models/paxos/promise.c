@@ -9,6 +9,7 @@ void px_raise_promise(struct node *node, struct paxos *px, uint64_t ballot) {
     if (ballot > px->promised) {
         px->promised = ballot;
         px->promise_ticket = node_record_put(node, PX_RECORD_PROMISE, &ballot, sizeof ballot);
+        node_probe(node, PROBE_PROMISE, 0, ballot, NODE_NONE);
     }
 }
 
@@ -111,6 +112,7 @@ void px_on_promise(struct node *node, struct paxos *px, const struct message *me
         px->known_decided = promise->decided;
         px->known_by = message->from;
     }
+    node_probe(node, PROBE_COUNT_PROMISE, 0, promise->ballot, message->from);
     px->peers[node_peer_index(node, message->from)].has_promised = true;
     uint32_t promises = 1;
     for (uint32_t i = 0; i < px->peer_count; i++) {

@@ -23,6 +23,7 @@ static struct px_decree *decree_of(struct node *node, struct paxos *px, uint64_t
 
 static disk_ticket save(struct node *node, const struct px_decree *decree) {
     struct record record = {decree->key, decree->promised, decree->accepted, decree->is_decided, decree->command};
+    node_probe(node, PROBE_PROMISE, decree->key, decree->promised, NODE_NONE);
     node_disk_extra(node, decree->command.value_bytes);
     return node_log_append(node, &record, sizeof record);
 }
@@ -33,13 +34,17 @@ void px_single_recover(struct node *node, struct paxos *px) {
         const struct record *record = node_log_read(node, number, &bytes);
         if (record == NULL || bytes != sizeof *record) {
             node_log_truncate(node, number);
-            return;
+            break;
         }
         struct px_decree *decree = decree_of(node, px, record->key);
         decree->promised = decree->highest = record->promised;
         decree->accepted = record->accepted;
         decree->command = record->command;
         decree->is_decided = record->is_decided != 0;
+    }
+    const struct px_decree *decrees = px->decrees.entries;
+    for (uint32_t i = 0; i < px->decrees.count; i++) {
+        node_probe(node, PROBE_PROMISE, decrees[i].key, decrees[i].promised, NODE_NONE);
     }
 }
 
@@ -195,6 +200,7 @@ static void on_promise(struct node *node, struct paxos *px, node_id from, const 
     if (proposal == NULL) {
         return;
     }
+    node_probe(node, PROBE_COUNT_PROMISE, promise->key, promise->ballot, from);
     if (promise->other != 0 && px_is_better(node, promise->other, proposal->best)) {
         proposal->best = promise->other;
         proposal->command = promise->command;

@@ -125,6 +125,9 @@ static void stand(struct node *node, struct mq_node *mq) {
 }
 
 static void count_vote(struct node *node, struct mq_node *mq, size_t voter) {
+    if (!mq->is_trying) {
+        node_probe(node, PROBE_COUNT_VOTE, 0, mq->ballot.term, node_peer(node, voter));
+    }
     mq->ballot.granted |= UINT64_C(1) << voter;
     if (ballot_has_majority(mq->ballot.granted, ballot_first_nodes(mq->peer_count))) {
         (mq->is_trying ? stand : become_leader)(node, mq);

@@ -141,6 +141,7 @@ const struct claim mq_claims[] = {
     {"progress", SPACELIKE_BENIGN_FAULTS,
      "messages and syncs take as long as election_timeout; or full is refuse or wait, and length is below 10000; or "
      "a queue's detect_every is above election_timeout"},
+    {"promises-kept", SPACELIKE_BENIGN_FAULTS, NULL},
     {NULL, NULL, NULL},
 };
 

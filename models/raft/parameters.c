@@ -167,6 +167,7 @@ const struct claim rf_claims[] = {
     {"expiry", FAULTS, NO_BUG TOO_SLOW},
     {"stable-leader", FAULTS,
      NO_BUG "; or pre_vote or check_quorum is off, or a heartbeat that is late once or twice ends a term"},
+    {"promises-kept", FAULTS, NO_BUG},
     {NULL, NULL, NULL},
 };
 

@@ -153,6 +153,9 @@ static void inspect(const void *state, struct inspector *to) {
     to->number(to, "pending operations", raft->pending.count);
     to->number(to, "waiting reads", raft->reads.count);
     to->number(to, "watches", raft->watches.count);
+    if (rf_params(to->self)->reads == RF_READS_LEASE) {
+        to->text(to, "lease", rf_holds_lease(to->self, raft) ? "held" : "expired");
+    }
 }
 
 /* A member should hold all keys, so a key that it lacks is reported as empty. */

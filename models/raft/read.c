@@ -26,7 +26,7 @@ sim_time rf_lease_clock(const struct node *node) {
 
 /* Dissertation 6.4.1. A follower that acknowledged a message gives no vote for the minimum election timeout, counted
  * on its own clock from the message's arrival (ballot_lease). */
-static bool holds_lease(const struct node *node, struct raft *raft) {
+bool rf_holds_lease(const struct node *node, const struct raft *raft) {
     const struct rf_params *params = rf_params(node);
     int64_t drift = rf_has_bug(node, RF_BUG_R14) ? 0 : params->max_clock_drift_ppm;
     sim_time length = ballot_lease(params->election_timeout[0], drift);
@@ -67,7 +67,7 @@ static void finish_read(struct node *node, struct raft *raft, const struct rf_wa
 void rf_read(struct node *node, struct raft *raft, struct rf_waiter waiter) {
     waiter.index = read_index(node, raft);
     waiter.round = raft->round + 1;
-    bool has_lease = rf_params(node)->reads == RF_READS_LEASE && is_current(node, raft) && holds_lease(node, raft);
+    bool has_lease = rf_params(node)->reads == RF_READS_LEASE && is_current(node, raft) && rf_holds_lease(node, raft);
     assert(!has_lease || !raft->is_lease_void || rf_has_bug(node, RF_BUG_R15)); /* dissertation 6.4.1 */
     /* R12: any node that believes it is leader replies. */
     if (has_lease || rf_has_bug(node, RF_BUG_R12)) {

@@ -9,7 +9,7 @@
 
 #include <assert.h>
 
-static uint64_t majority_mark_of(struct raft *raft, uint64_t voters, enum rf_mark mark) {
+static uint64_t majority_mark_of(const struct raft *raft, uint64_t voters, enum rf_mark mark) {
     const struct rf_peer *peers = raft->peers;
     uint64_t *marks = raft->marks;
     uint32_t count = 0;
@@ -20,7 +20,7 @@ static uint64_t majority_mark_of(struct raft *raft, uint64_t voters, enum rf_mar
 }
 
 /* Raft 6: in joint consensus, the highest mark that majorities of both the old and the new voters have reached. */
-uint64_t rf_majority_mark(struct raft *raft, enum rf_mark mark) {
+uint64_t rf_majority_mark(const struct raft *raft, enum rf_mark mark) {
     uint64_t reached = majority_mark_of(raft, raft->members.voters, mark);
     if (raft->members.outgoing != 0) {
         uint64_t old = majority_mark_of(raft, raft->members.outgoing, mark);
@@ -266,6 +266,9 @@ void rf_on_append_reply(struct node *node, struct raft *raft, const struct messa
         return;
     }
     struct rf_peer *peer = &raft->peers[from];
+    if (peer->marks[RF_MARK_LEASE] == 0) { /* its first reply in this term */
+        node_probe(node, PROBE_COUNT_PROMISE, 0, reply->term, message->from);
+    }
     rf_raise_mark(peer, RF_MARK_ROUND, reply->round);
     rf_raise_mark(peer, RF_MARK_LEASE, (uint64_t)reply->sent_at);
     rf_raise_mark(peer, RF_MARK_HEARD, (uint64_t)node_monotonic(node));

@@ -101,6 +101,8 @@ void rf_take_snapshot(struct node *node, struct raft *raft) {
     assert(raft->snapshot == NULL || raft->applied_index > raft->snapshot->position.index); /* snapshots only advance */
     struct rf_snapshot *snapshot = rf_image_of_state(node, raft);
     snapshot->position = position_of(raft);
+    /* Raft 7: it has the configuration as of its last entry. A later one may still be removed from the log. */
+    assert(snapshot->position.members_index <= snapshot->position.index);
     rf_release_snapshot(node, raft->snapshot);
     raft->snapshot = snapshot;
     publish(node, raft);

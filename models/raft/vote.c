@@ -106,6 +106,7 @@ void rf_on_vote(struct node *node, struct raft *raft, const struct message *mess
 
 static void count_vote(struct node *node, struct raft *raft, size_t voter) {
     assert(voter != raft->self || node_disk_done(node, raft->ballot.ticket)); /* a vote counts once it is durable */
+    node_probe(node, PROBE_COUNT_VOTE, 0, raft->ballot.term, node_peer(node, voter));
     raft->ballot.granted |= UINT64_C(1) << voter;
     if (rf_has_majority_of_votes(raft)) {
         rf_become_leader(node, raft);

@@ -88,6 +88,7 @@ const struct claim vr_claims[] = {
     {"exactly-once", WITHOUT_CRASHES CHANGES, NO_BUG},
     {"convergence", WITHOUT_CRASHES, NO_BUG},
     {"progress", WITHOUT_CRASHES CHANGES, NO_BUG "; or messages take as long as a view_timeout"},
+    {"promises-kept", ANY_CRASHES, VOTES_COUNT},
     {NULL, NULL, NULL},
 };
 

@@ -58,6 +58,7 @@ void vr_become_normal(struct node *node, struct vr *vr) {
     leave_status(node, vr);
     vr->status = VR_NORMAL;
     vr->normal_view = vr->view;
+    node_probe(node, PROBE_PROMISE, 0, vr->view, NODE_NONE);
     if (!vr_is_primary(vr)) {
         vr_wait_for_primary(node);
         publish(node, vr, ROLE_FOLLOWER);
@@ -82,6 +83,7 @@ void vr_become_changing(struct node *node, struct vr *vr, uint64_t view) {
     leave_status(node, vr);
     vr->status = VR_VIEW_CHANGE;
     vr->view = view;
+    node_probe(node, PROBE_PROMISE, 0, view, NODE_NONE);
     vr_wait_for_primary(node);
     publish(node, vr, ROLE_CANDIDATE);
     if (was_primary) {

@@ -101,6 +101,11 @@ void vr_start_view(struct node *node, struct vr *vr) {
         vr_fetch_from(node, vr, node_peer(node, best));
         return;
     }
+    for (uint32_t i = 0; i < vr->peer_count; i++) { /* until now, a crash vector could still void a vote */
+        if ((votes >> i & 1) != 0) {
+            node_probe(node, PROBE_COUNT_PROMISE, 0, vr->view, node_peer(node, i));
+        }
+    }
     vr_commit_to(node, vr, highest);
     vr_become_normal(node, vr);
     vr_send_log_to(node, vr, VR_START_VIEW, vr_pack(node, vr, lowest, vr->op), vr->config.members);

@@ -170,6 +170,9 @@ static void inspect(const void *state, struct inspector *to) {
     to->number(to, "first op-number", (int64_t)vr->log.first);
     to->number(to, "checkpoint", vr->checkpoint != NULL ? (int64_t)vr->checkpoint->op : 0);
     to->number(to, "operations in progress", vr->waiters.count);
+    if (vr_is_primary(vr) && vr_params(to->self)->reads == VR_READS_LEASE) {
+        to->text(to, "lease", vr_holds_lease(to->self, vr) ? "held" : "expired");
+    }
 }
 
 static bool peek(const void *state, uint64_t key, int64_t *value) {

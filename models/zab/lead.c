@@ -73,6 +73,9 @@ void zb_on_ack_epoch(struct node *node, struct zab *zab, const struct message *m
         zb_become_looking(node, zab);
         return;
     }
+    if (history->is_first != 0 && zb_is_voter(zab, from)) {
+        node_probe(node, PROBE_COUNT_PROMISE, 0, zab->epoch, message->from);
+    }
     peer->stage = ZB_PROMISED;
     peer->has_promised = peer->has_promised || history->is_first != 0;
     peer->zxid = history->zxid;

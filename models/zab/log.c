@@ -107,6 +107,7 @@ void zb_write_epochs(struct node *node, struct zab *zab, uint64_t accepted, uint
            current == accepted); /* phase 2: it joins only the epoch that it promised */
     zab->epochs = (struct zb_epochs){.accepted = accepted, .current = current};
     zab->epochs_ticket = node_record_put(node, ZB_RECORD_EPOCHS, &zab->epochs, sizeof zab->epochs);
+    node_probe(node, PROBE_PROMISE, 0, accepted, NODE_NONE);
 }
 
 /* ---- Recovery ---- */
@@ -142,6 +143,7 @@ void zb_recover(struct node *node, struct zab *zab) {
     if (epochs != NULL && bytes == sizeof *epochs) {
         zab->epochs = *epochs;
     }
+    node_probe(node, PROBE_PROMISE, 0, zab->epochs.accepted, NODE_NONE);
     const struct zb_snapshot *snapshot = node_record_get(node, ZB_RECORD_SNAPSHOT, &bytes);
     if (snapshot != NULL) {
         zb_adopt_snapshot(node, zab, snapshot, bytes);

@@ -91,6 +91,7 @@ const struct claim zb_claims[] = {
     {"progress", SPACELIKE_BENIGN_FAULTS, NO_BUG "; or messages and syncs take as long as sync_limit"},
     {"expiry", SPACELIKE_BENIGN_FAULTS, NO_BUG "; or messages and syncs take as long as sync_limit"},
     {"stable-leader", SPACELIKE_BENIGN_FAULTS, NO_BUG "; or one or two late pings are enough to end a sync_limit"},
+    {"promises-kept", SPACELIKE_BENIGN_FAULTS, NO_BUG},
     {NULL, NULL, NULL},
 };
 

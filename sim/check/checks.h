@@ -108,6 +108,7 @@ struct check {
      * (sim/run/words/phrase.h), in which "{}" is the number of violations. */
     const char *met, *missed;
     check_judge *judge; /* NULL: the check is only for services */
+    bool is_supporting; /* other claims rest on it, so hunts judge it with them, and draw no seed for it alone */
     const char *counts; /* what the check counts, in the plural: "operations" */
     uint32_t variant;   /* selects the check, where several share a judge */
     enum check_evidence evidence;

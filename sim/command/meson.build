@@ -77,6 +77,7 @@ command_sources = [
   'hunt/gameday_recovery.c',
   'hunt/hunt_page.c',
   'hunt/hunt_print.c',
+  'hunt/late_print.c',
   'hunt/unjudged.c',
   'hunt/why_cure.c',
   'hunt/why_settings.c',

@@ -32,7 +32,7 @@ static void on_probe(void *context, const struct probe *probe) {
     if (run->options.keep_probes) {
         log_watch_note(&run->logs, invariants, probe);
     }
-    if (run->options.keep_samples) {
+    if (run->options.keep_samples && (INVARIANT_PROMISE_PROBES >> probe->kind & 1) == 0) {
         probes_keep(&run->probes, probe);
     }
 }
@@ -168,6 +168,14 @@ static const char *name_of_node(const void *context, node_id node) {
     return cluster_name(context, node);
 }
 
+static uint32_t ignored_probes(const struct run *run) {
+    uint32_t ignored = run->options.keep_samples ? 0 : 1u << PROBE_MEASURE;
+    if ((run_judged_invariants(run) & 1u << INVARIANT_PROMISES_KEPT) == 0) {
+        ignored |= INVARIANT_PROMISE_PROBES;
+    }
+    return ignored;
+}
+
 struct run *run_prepare(const struct scenario *scenario, const struct run_options *options) {
     struct world *world =
         world_new((struct world_options){.seed = scenario->seed,
@@ -195,10 +203,8 @@ struct run *run_prepare(const struct scenario *scenario, const struct run_option
                                             name_of_node, run->cluster);
     }
     cluster_observe(run->cluster,
-                    (struct cluster_observer){.context = run,
-                                              .probe = on_probe,
-                                              .ignored_probes = options->keep_samples ? 0 : 1u << PROBE_MEASURE,
-                                              .crashed = on_crash});
+                    (struct cluster_observer){
+                        .context = run, .probe = on_probe, .ignored_probes = ignored_probes(run), .crashed = on_crash});
     if (scenario->design != NULL) {
         journal_new(run->cluster, scenario->design)->keeps_steps = options->keep_probes;
     }

@@ -12,6 +12,7 @@ static void (*const judges[INVARIANT_COUNT])(struct invariants *invariants, cons
     [INVARIANT_AGREEMENT] = judge_agreement,
     [INVARIANT_VALIDITY] = judge_validity,
     [INVARIANT_MUTUAL_EXCLUSION] = judge_mutual_exclusion,
+    [INVARIANT_PROMISES_KEPT] = judge_promises_kept,
 };
 
 struct invariants *invariants_new(struct arena *arena, node_id first, uint32_t count,
@@ -122,6 +123,9 @@ static void follow(struct invariants *invariants, const struct probe *probe) {
     case PROBE_REACH:
     case PROBE_ENTER:
     case PROBE_LEAVE:
+    case PROBE_PROMISE:
+    case PROBE_COUNT_PROMISE:
+    case PROBE_COUNT_VOTE:
     case PROBE_KIND_COUNT:
         break;
     }

@@ -13,6 +13,9 @@
  *   agreement              a slot is decided for one value only
  *   validity               a slot is decided for a value that was proposed for it
  *
+ * One invariant of all protocols that vote or promise:
+ *   promises-kept          no promise or vote that a node has counted goes back, not even after a restart
+ *
  * One invariant of locks, judged by the work that is done under them:
  *   mutual-exclusion       no two holders work on the same thing at the same time
  *
@@ -39,8 +42,12 @@ enum invariant_kind {
     INVARIANT_AGREEMENT,
     INVARIANT_VALIDITY,
     INVARIANT_MUTUAL_EXCLUSION,
+    INVARIANT_PROMISES_KEPT,
     INVARIANT_COUNT
 };
+
+/* The probes that only promises-kept reads, as bits 1 << kind. */
+enum { INVARIANT_PROMISE_PROBES = 1 << PROBE_PROMISE | 1 << PROBE_COUNT_PROMISE | 1 << PROBE_COUNT_VOTE };
 
 struct invariants; /* all state is in the arena */
 

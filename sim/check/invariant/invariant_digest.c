@@ -53,5 +53,5 @@ uint64_t invariants_digest(const struct invariants *invariants) {
     for (uint32_t i = 0; i < invariants->applied_count; i++) {
         hash = hash_add(hash, invariants->applied[i].content);
     }
-    return hash;
+    return hash + promises_digest(invariants);
 }

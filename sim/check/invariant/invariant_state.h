@@ -62,6 +62,19 @@ struct work {
     sim_time since;
 };
 
+struct promise {
+    uint64_t ballot;
+    node_id vote; /* NODE_NONE: none in this ballot */
+    sim_time at;
+};
+
+/* What one node has promised for one slot: now, at most, and as far as nodes rely on it. */
+struct promises {
+    node_id node, counted_by;
+    uint64_t slot;
+    struct promise held, highest, counted;
+};
+
 struct invariants {
     struct arena *arena;
     node_id first;
@@ -77,7 +90,10 @@ struct invariants {
     struct fact_table proposed;  /* (slot, content) */
     struct work *works;          /* work in progress under mutual exclusion */
     uint32_t work_count, work_capacity;
-    struct fact_table state_of; /* (index, 0): the hash of the first state that a snapshot reported there */
+    struct fact_table state_of;    /* (index, 0): the hash of the first state that a snapshot reported there */
+    struct fact_table promises_at; /* (slot, node): the index in `promises` */
+    struct promises *promises;
+    uint32_t promise_count, promise_capacity;
     struct committed_entry *committed;
     uint32_t committed_count, committed_capacity;
     struct commit_run *runs; /* in order of increasing term */
@@ -139,5 +155,7 @@ void judge_agreement(struct invariants *invariants, const struct probe *probe); 
 void judge_validity(struct invariants *invariants, const struct probe *probe);
 void judge_mutual_exclusion(struct invariants *invariants, const struct probe *probe); /* invariant_work.c */
 void end_all_work(struct invariants *invariants, node_id node);                        /* call it when a node crashes */
+void judge_promises_kept(struct invariants *invariants, const struct probe *probe);    /* invariant_promise.c */
+uint64_t promises_digest(const struct invariants *invariants); /* 0 if no node has published a promise */
 
 #endif

@@ -6,6 +6,7 @@
 #include "sim/command/base/outputs.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/hunt/failing.h"
+#include "sim/command/hunt/late_print.h"
 #include "sim/command/hunt/why_settings.h"
 #include "sim/format/json_write.h"
 #include "sim/format/output.h"
@@ -71,6 +72,17 @@ static void explain_no_failure(const struct scenario *scenario) {
     free(difference);
 }
 
+static void print_late(const char *path) {
+    struct text errors = {0};
+    struct scenario *small = scenario_read(path, &(struct scenario_options){.models = built_in_models()}, &errors);
+    if (small != NULL) {
+        const struct late_steps late = late_steps_find(small);
+        late_print(&late);
+    }
+    scenario_free(small);
+    text_free(&errors);
+}
+
 static void print_result(const struct scenario *scenario, const struct invocation *line,
                          const struct shrink_result *result, const char *path, bool is_stopped, bool is_late) {
     printf("%.*s\n", fingerprint_title(&result->fingerprint), result->fingerprint.text);
@@ -89,6 +101,7 @@ static void print_result(const struct scenario *scenario, const struct invocatio
     if (!fingerprint_is_crash(&result->fingerprint) && !is_stopped) {
         printf("\n");
         failing_tell_story(path);
+        print_late(path);
     }
     command_print(stdout, "\nrun it: ", "run", path);
     if (!is_stopped && strncmp(result->fingerprint.text, "expected ", 9) == 0) { /* no check broke */

@@ -4,6 +4,7 @@
 #include "sim/command/base/page.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/hunt/failing.h"
+#include "sim/command/hunt/late_print.h"
 #include "sim/command/hunt/why_settings.h"
 #include "sim/command/report/report.h"
 #include "sim/command/report/report_guesses.h"
@@ -170,7 +171,7 @@ static void print_drawn(const struct turning_point *turning, struct json_writer 
 }
 
 static void print_json(const struct scenario *scenario, const struct turning_point *turning,
-                       const struct guess_search *guesses) {
+                       const struct late_steps *late, const struct guess_search *guesses) {
     struct json_writer json = {.file = stdout};
     json_begin_object(&json, NULL);
     json_put_count(&json, "schema", 1);
@@ -201,6 +202,7 @@ static void print_json(const struct scenario *scenario, const struct turning_poi
         print_drawn(turning, &json);
         json_end(&json);
     }
+    late_print_json(late, &json);
     report_guess_search_json(scenario, guesses, &json);
     json_end(&json);
 }
@@ -220,13 +222,15 @@ static enum exit_status find(const struct scenario *scenario, const struct turni
     stop_watch();
     turning_find(scenario, options, turning);
     bool has_failed = turning->trial.fingerprint.text[0] != '\0';
+    const bool goes_on = turning->count > 0 && !turning->is_stopped && !turning->is_late;
+    const struct late_steps late = goes_on ? late_steps_find(scenario) : (struct late_steps){.count = 0};
     struct guess_search guesses =
         guess_search_run(scenario, built_in_models(), &(struct guess_judge){failing_judge, &has_failed, false});
     int stopped = stop_end();
     progress_clear();
     enum exit_status status = has_failed ? EXIT_BROKE : failing_doubt("why", &turning->trial);
     if (arguments->json) {
-        print_json(scenario, turning, &guesses);
+        print_json(scenario, turning, &late, &guesses);
     } else if (status == EXIT_HELD && stopped == 0) {
         printf("%s with seed %" PRIu64 " does not fail, so there is nothing to explain\n", scenario->path,
                scenario->seed);
@@ -236,6 +240,7 @@ static enum exit_status find(const struct scenario *scenario, const struct turni
                turning->trial.fingerprint.text);
     } else if (turning->count > 0) {
         print_turning(scenario, turning);
+        late_print(&late);
     }
     if (turning->is_late) {
         fprintf(arguments->json ? stderr : stdout, "--for ended the search after %u of about %d moments\n",

@@ -25,7 +25,7 @@ static void note_probe(void *context, const struct probe *probe) {
                              probe->kind == PROBE_ENTER || (probe->kind == PROBE_ROLE && probe->a == ROLE_LEADER);
     explored->has_elections = explored->has_elections || (probe->kind == PROBE_ROLE && probe->a == ROLE_CANDIDATE &&
                                                           is_asked_by_clients(explorer->run, probe->node));
-    if (probe->kind != PROBE_MEASURE) {
+    if (probe->kind != PROBE_MEASURE && (INVARIANT_PROMISE_PROBES >> probe->kind & 1) == 0) {
         const uint64_t words[] = {(uint64_t)probe->node << 32 | probe->kind, probe->a, probe->b, probe->c};
         explorer->probes = hash_words(explorer->probes, words, 4);
     }

@@ -200,7 +200,10 @@ void swarm_choose_claim(struct swarm *swarm) {
     bool is_any = model == NULL || swarm->options->boundary != NULL || swarm->edge != NULL || swarm_chance(&draw, 0.5);
     uint64_t count = 0;
     for (const struct claim *each = is_any ? NULL : model->claims; each != NULL && each->check != NULL; each++) {
-        swarm->wanted = draw_below(&draw, ++count) == 0 ? each : swarm->wanted;
+        const struct check *check = check_find(each->check);
+        if ((check == NULL || !check->is_supporting) && draw_below(&draw, ++count) == 0) {
+            swarm->wanted = each;
+        }
     }
 }
 
@@ -210,7 +213,7 @@ static bool claims_too_little(const struct scenario *draft) {
     bool has_more = false;
     for (const struct claim *claim = draft->systems[0].model->claims; claim != NULL && claim->check != NULL; claim++) {
         const struct check *check = check_find(claim->check);
-        bool is_lasting = check != NULL && !check->is_timely;
+        bool is_lasting = check != NULL && !check->is_timely && !check->is_supporting;
         if (is_lasting && stands(draft, 0, claim)) {
             return false;
         }

@@ -16,8 +16,21 @@ static bool bears_all(const struct claim *claim, const struct scenario *scenario
     return true;
 }
 
+/* A disk that acknowledges writes before they are durable loses votes with the power, whatever the model does. */
+static bool loses_votes(const struct scenario *scenario, const struct system_config *config) {
+    bool loses_power = false;
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
+        const enum fault_kind kind = scenario->faults[i].kind;
+        loses_power = loses_power || kind == FAULT_CRASH || kind == FAULT_TORN_WRITE;
+    }
+    return loses_power && config->disk_delay > 0;
+}
+
 static bool claims(const struct scenario *scenario, uint32_t system, const char *check) {
     const struct system_config *config = &scenario->systems[system];
+    if (strcmp(check, "promises-kept") == 0 && loses_votes(scenario, config)) {
+        return false;
+    }
     for (const struct claim *claim = config->model->claims; claim != NULL && claim->check != NULL; claim++) {
         bool stands =
             config->model->claim_stands == NULL || config->model->claim_stands(claim, config->params, config->nodes);

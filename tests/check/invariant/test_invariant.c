@@ -640,6 +640,60 @@ START_TEST(two_nodes_that_work_on_the_same_thing_violate_mutual_exclusion) {
 }
 END_TEST
 
+static uint32_t holds(uint32_t node, uint64_t ballot, uint32_t vote) {
+    return probe(node, PROBE_PROMISE, 0, ballot, vote != 0 ? FIRST_NODE + vote - 1 : NODE_NONE);
+}
+
+static uint32_t counts(uint32_t node, enum probe_kind kind, uint64_t ballot, uint32_t voter) {
+    return probe(node, kind, 0, ballot, FIRST_NODE + voter - 1);
+}
+
+START_TEST(a_counted_vote_must_survive_a_restart) {
+    holds(1, 3, 2);
+    counts(2, PROBE_COUNT_VOTE, 3, 1);
+    invariants_crashed(invariants, FIRST_NODE);
+    ck_assert_uint_eq(broken, 0);
+    ck_assert_uint_eq(holds(1, 3, 0), ONLY(INVARIANT_PROMISES_KEPT));
+    ck_assert_str_eq(
+        invariants_result(invariants, INVARIANT_PROMISES_KEPT).detail,
+        "store/1 gave a vote for store/2 in ballot 3, which store/2 counted at 0.200 s, but went back to a "
+        "promise for ballot 3 at 0.300 s.");
+}
+END_TEST
+
+START_TEST(a_forgotten_promise_breaks_when_its_reply_arrives) {
+    holds(1, 5, 0);
+    holds(1, 4, 0); /* nobody relies on it yet */
+    counts(3, PROBE_COUNT_PROMISE, 4, 1);
+    ck_assert_uint_eq(broken, 0);
+    ck_assert_uint_eq(counts(2, PROBE_COUNT_PROMISE, 5, 1), ONLY(INVARIANT_PROMISES_KEPT));
+}
+END_TEST
+
+START_TEST(a_counted_vote_must_not_go_to_another_candidate) {
+    holds(1, 3, 2);
+    holds(1, 3, 0);
+    holds(1, 3, 4);
+    counts(4, PROBE_COUNT_VOTE, 3, 1);
+    ck_assert_uint_eq(broken, 0);
+    ck_assert_uint_eq(counts(2, PROBE_COUNT_VOTE, 3, 1), ONLY(INVARIANT_PROMISES_KEPT));
+}
+END_TEST
+
+START_TEST(higher_ballots_other_slots_and_uncounted_votes_break_no_promise) {
+    holds(1, 3, 2);
+    counts(2, PROBE_COUNT_PROMISE, 3, 1);
+    holds(1, 3, 0); /* the term was counted, but not the vote */
+    holds(1, 4, 0);
+    counts(2, PROBE_COUNT_VOTE, 3, 1);
+    probe(1, PROBE_PROMISE, 7, 1, NODE_NONE);
+    holds(2, 1, 0);
+    counts(2, PROBE_COUNT_PROMISE, 9, 1); /* it was never given */
+    ck_assert_uint_eq(broken, 0);
+    ck_assert_uint_eq(invariants_result(invariants, INVARIANT_PROMISES_KEPT).looked_at, 8);
+}
+END_TEST
+
 static void judge_both_ways(struct invariants *fully, struct draw *draw, struct probe fact) {
     uint64_t *const words[] = {&fact.a, &fact.b, &fact.c};
     uint64_t mistake = draw_below(draw, 400);
@@ -717,6 +771,10 @@ static Suite *make_suite(void) {
     TCase *all = tcase_create("invariants");
     tcase_add_checked_fixture(all, open_invariants, close_invariants);
     tcase_add_test(all, two_leaders_of_a_term_break_election_safety);
+    tcase_add_test(all, a_counted_vote_must_survive_a_restart);
+    tcase_add_test(all, a_forgotten_promise_breaks_when_its_reply_arrives);
+    tcase_add_test(all, a_counted_vote_must_not_go_to_another_candidate);
+    tcase_add_test(all, higher_ballots_other_slots_and_uncounted_votes_break_no_promise);
     tcase_add_test(all, second_leader_is_seen_after_the_first_has_crashed);
     tcase_add_test(all, leader_may_say_so_twice_and_others_lead_other_terms);
     tcase_add_test(all, each_invariant_breaks_once);
