@@ -713,10 +713,14 @@ struct durable_log {
     uint64_t durable;     /* entries up to this index are known to be durable (durable_log_advance) */
     uint64_t next_record; /* number of the next record */
     size_t entry_bytes;
+    struct node *sharer; /* for a log with shared entries: its node, and `entries` holds pointers. Otherwise NULL */
 };
 
 /* Starts an empty log, whose first entry gets index 1. */
 void durable_log_begin(struct durable_log *log, size_t entry_bytes);
+/* The same for a log whose entries never change. Replicas then share the host's memory for equal entries. The log must
+ * be part of the node's state, and gets entries only from durable_log_append and durable_log_restore_entry. */
+void durable_log_begin_shared(struct node *node, struct durable_log *log, size_t entry_bytes);
 uint64_t durable_log_last(const struct durable_log *log);                      /* index of the last entry */
 void *durable_log_at(const struct durable_log *log, uint64_t index);           /* NULL: not in memory */
 disk_ticket durable_log_ticket(const struct durable_log *log, uint64_t index); /* the entry must be in memory */
@@ -749,6 +753,8 @@ void durable_log_advance(const struct node *node, struct durable_log *log); /* u
 size_t durable_log_read(const struct node *node, const struct durable_log *log, void *record, size_t room);
 /* Restores the entry at `index`, and returns it for the caller to fill in. */
 void *durable_log_restore(struct node *node, struct durable_log *log, uint64_t index);
+/* Restores the next entry from these bytes, as durable_log_append has added it. */
+void durable_log_restore_entry(struct node *node, struct durable_log *log, const void *entry, size_t bytes);
 void durable_log_recovered(struct node *node, struct durable_log *log);
 
 /* ---- Administration: requests of operators ---------------------------------------------------------------------- */

@@ -13,7 +13,7 @@ uint64_t rf_last_term(const struct raft *raft) {
 }
 
 const struct rf_entry *rf_entry_at(const struct raft *raft, uint64_t index) {
-    return &((const struct rf_entry *)raft->log.entries)[index - raft->log.first];
+    return durable_log_at(&raft->log, index);
 }
 
 uint64_t rf_term_at(const struct raft *raft, uint64_t index) {
@@ -103,7 +103,7 @@ void rf_log_recover(struct node *node, struct raft *raft) {
     struct rf_entry entry;
     size_t bytes;
     while ((bytes = durable_log_read(node, &raft->log, &entry, sizeof entry)) > 0 && bytes == rf_entry_size(&entry)) {
-        *(struct rf_entry *)durable_log_restore(node, &raft->log, rf_last_index(raft) + 1) = entry;
+        durable_log_restore_entry(node, &raft->log, &entry, bytes);
         note_append(node, raft);
     }
     durable_log_recovered(node, &raft->log);

@@ -17,7 +17,7 @@ static void boot(struct node *node, struct raft *raft) {
     ballot_begin(&raft->ballot, RF_RECORD_HARD_STATE);
     raft->leader = NODE_NONE;
     raft->booted_at = node_monotonic(node);
-    durable_log_begin(&raft->log, sizeof(struct rf_entry));
+    durable_log_begin_shared(node, &raft->log, sizeof(struct rf_entry));
     raft->peer_count = (uint32_t)node_count(node);
     raft->self = (uint32_t)node_index(node);
     raft->peers = node_alloc(node, raft->peer_count * sizeof *raft->peers);

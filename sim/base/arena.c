@@ -85,7 +85,7 @@ static __attribute__((noinline)) void *take_new(struct arena *arena, unsigned cl
         die(arena, bytes);
     }
     size_t size = class_bytes(class);
-    size_t alignment = size >= 64 ? 64 : 16;
+    size_t alignment = size % 64 == 0 ? 64 : size > 64 ? 32 : 16; /* 96 bytes fill two cache lines either way */
     size_t start = (arena->used + alignment - 1) & ~(alignment - 1);
     if (start + size > arena->mapped) {
         map_up_to(arena, start + size);

@@ -39,7 +39,7 @@ void arena_init_in(struct arena *arena, const char *name, struct range range, si
 void arena_each_free(const struct arena *arena, size_t least, void (*visit)(void *context, void *block, size_t bytes),
                      void *context);
 
-/* Returns `bytes` of zeroed memory, 16-byte aligned (64 for sizes of 64 and more); never NULL. Ends the program with a
+/* Returns `bytes` of zeroed memory, 16-byte aligned (64 for 64 and above 96); never NULL. Ends the program with a
  * report (exit 4) when the arena is exhausted. */
 void *arena_alloc(struct arena *arena, size_t bytes);
 void *arena_take(struct arena *arena, size_t bytes); /* not zeroed: the caller writes all of it */

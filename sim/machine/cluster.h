@@ -102,6 +102,9 @@ void cluster_observe(struct cluster *cluster, struct cluster_observer observer);
 /* Boots every node at the current time (0), and schedules the faults. */
 void cluster_start(struct cluster *cluster);
 
+/* Call it when no more events will happen. Empties the logs of all disks, to make room for checks and metrics. */
+void cluster_forget_logs(struct cluster *cluster);
+
 /* Call it when the run is over. Frees what models keep outside the world. */
 void cluster_release(const struct cluster *cluster);
 

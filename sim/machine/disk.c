@@ -7,6 +7,7 @@
  * syncs, and disk_read.c handles reads. */
 #include "sim/base/hash.h"
 #include "sim/machine/internal.h"
+#include "sim/machine/shared_entry.h"
 
 #include <assert.h>
 #include <string.h>
@@ -39,7 +40,8 @@ struct disk *disk_of(struct node *node) {
 /* ---- Blocks ---- */
 
 struct disk_block disk_block_new(struct node *node, const void *bytes, size_t size) {
-    struct disk_block block = {.bytes = arena_alloc(node->cluster->arena, size), .size = size};
+    assert(size <= UINT32_MAX);
+    struct disk_block block = {.bytes = arena_take(node->cluster->arena, size), .size = (uint32_t)size};
     if (size > 0) {
         memcpy(block.bytes, bytes, size);
     }
@@ -47,7 +49,11 @@ struct disk_block disk_block_new(struct node *node, const void *bytes, size_t si
 }
 
 void disk_block_free(struct node *node, struct disk_block *block) {
-    arena_free(node->cluster->arena, block->bytes, block->size);
+    if (block->is_shared) {
+        shared_entry_release(node->cluster->arena, block->bytes);
+    } else {
+        arena_free(node->cluster->arena, block->bytes, block->size);
+    }
     *block = (struct disk_block){0};
 }
 
@@ -114,6 +120,11 @@ static disk_ticket enqueue_write(struct node *node, struct disk_write write) {
 
 disk_ticket node_log_append(struct node *node, const void *record, size_t bytes) {
     return enqueue_write(node, (struct disk_write){.kind = WRITE_APPEND, .block = disk_block_new(node, record, bytes)});
+}
+
+disk_ticket disk_append_shared(struct node *node, void *entry, size_t size) {
+    const struct disk_block block = {.bytes = shared_entry_keep(entry), .size = (uint32_t)size, .is_shared = true};
+    return enqueue_write(node, (struct disk_write){.kind = WRITE_APPEND, .block = block});
 }
 
 disk_ticket node_log_truncate(struct node *node, uint64_t end) {
@@ -366,6 +377,10 @@ uint32_t disk_crash(struct node *node) {
     if (disk == NULL) {
         return 0;
     }
+    if (disk->shared_log != NULL) {
+        durable_log_restart(disk->shared_log, 0);
+        disk->shared_log = NULL;
+    }
     uint32_t dropped = disk->count;
     while (disk->count > 0) {
         disk_block_free(node, &disk->pending[disk->head].block);
@@ -387,6 +402,18 @@ uint32_t disk_crash(struct node *node) {
     timer_cancel(&disk->flush);
     disk_reads_forget(node);
     return dropped;
+}
+
+void cluster_forget_logs(struct cluster *cluster) {
+    for (node_id id = 0; id < cluster->node_count; id++) {
+        struct disk *disk = cluster->nodes[id].disk;
+        if (disk != NULL) {
+            arena_free(cluster->arena, disk->log, disk->log_capacity * sizeof *disk->log);
+            disk->log = NULL;
+            disk->log_capacity = 0;
+            disk->first = disk->end;
+        }
+    }
 }
 
 /* ---- Reading ---- */

@@ -161,10 +161,20 @@ uint32_t disk_empty(struct node *node) {
     return lost;
 }
 
-static void corrupt_block(struct disk_block *block, struct draw *draw, bool is_detected) {
+static void unshare(struct node *node, struct disk_block *block) {
+    struct disk_block own = disk_block_new(node, block->bytes, block->size);
+    own.extra = block->extra;
+    disk_block_free(node, block);
+    *block = own;
+}
+
+static void corrupt_block(struct node *node, struct disk_block *block, struct draw *draw, bool is_detected) {
     if (is_detected) {
         block->is_unreadable = true;
     } else {
+        if (block->is_shared) {
+            unshare(node, block);
+        }
         uint8_t *bytes = block->bytes;
         uint64_t at = draw_below(draw, block->size);
         bytes[at] ^= (uint8_t)(1 + draw_below(draw, 255));
@@ -188,7 +198,7 @@ uint32_t disk_corrupt(struct node *node, uint64_t key, uint32_t wanted, bool is_
         uint32_t at = hit + (uint32_t)draw_below(&draw, count - hit);
         struct disk_block *block = sound[at];
         sound[at] = sound[hit];
-        corrupt_block(block, &draw, is_detected);
+        corrupt_block(node, block, &draw, is_detected);
     }
     arena_free(node->cluster->arena, sound, room);
     return hit;

@@ -1,5 +1,6 @@
 /* The log of a replica: entries in memory, and a record of each in the disk's log. */
 #include "sim/machine/internal.h"
+#include "sim/machine/shared_entry.h"
 
 #include <assert.h>
 #include <string.h>
@@ -12,13 +13,28 @@ void durable_log_begin(struct durable_log *log, size_t entry_bytes) {
     *log = (struct durable_log){.first = 1, .entry_bytes = entry_bytes};
 }
 
+void durable_log_begin_shared(struct node *node, struct durable_log *log, size_t entry_bytes) {
+    durable_log_begin(log, entry_bytes);
+    log->sharer = node;
+}
+
+/* The size of an element of `entries`. */
+static size_t slot_bytes(const struct durable_log *log) {
+    return log->sharer != NULL ? sizeof(void *) : log->entry_bytes;
+}
+
 uint64_t durable_log_last(const struct durable_log *log) {
     return log->first + log->count - 1;
 }
 
 void *durable_log_at(const struct durable_log *log, uint64_t index) {
-    bool is_here = index >= log->first && index - log->first < log->count;
-    return is_here ? (char *)log->entries + (index - log->first) * log->entry_bytes : NULL;
+    if (index < log->first || index - log->first >= log->count) {
+        return NULL;
+    }
+    if (log->sharer != NULL) {
+        return ((void **)log->entries)[index - log->first];
+    }
+    return (char *)log->entries + (index - log->first) * log->entry_bytes;
 }
 
 disk_ticket durable_log_ticket(const struct durable_log *log, uint64_t index) {
@@ -50,13 +66,13 @@ static void reserve(struct node *node, struct durable_log *log, uint64_t count) 
     while (capacity < count) {
         capacity *= 2;
     }
-    log->entries = move_array(node, log->entries, log->count * log->entry_bytes, capacity * log->entry_bytes);
+    log->entries = move_array(node, log->entries, log->count * slot_bytes(log), capacity * slot_bytes(log));
     log->places = move_array(node, log->places, log->count * sizeof *log->places, capacity * sizeof *log->places);
     log->capacity = capacity;
 }
 
 void *durable_log_make(struct node *node, struct durable_log *log, uint64_t index) {
-    assert(index >= log->first);
+    assert(index >= log->first && log->sharer == NULL);
     uint64_t count = index + 1 - log->first;
     if (count > log->count) {
         reserve(node, log, count);
@@ -68,8 +84,43 @@ void *durable_log_make(struct node *node, struct durable_log *log, uint64_t inde
     return (char *)log->entries + (index - log->first) * log->entry_bytes;
 }
 
+/* An equal entry of another replica at this index, or else a new one. */
+static void *share(struct node *node, const struct durable_log *log, uint64_t index, const void *entry, size_t bytes) {
+    const struct node *peers = &node->cluster->nodes[node->system->first_node];
+    for (uint32_t i = 0; i < node->system->nodes; i++) {
+        const struct durable_log *other = peers[i].disk != NULL ? peers[i].disk->shared_log : NULL;
+        void *known = other != NULL ? durable_log_at(other, index) : NULL;
+        if (known != NULL && shared_entry_is(known, entry, bytes)) {
+            return shared_entry_keep(known);
+        }
+    }
+    return shared_entry_new(node->cluster->arena, entry, bytes, log->entry_bytes);
+}
+
+/* Adds an entry at the end, and returns it. The caller sets its place. */
+static void *add_entry(struct node *node, struct durable_log *log, const void *entry, size_t bytes) {
+    assert(bytes <= log->entry_bytes);
+    const uint64_t index = durable_log_last(log) + 1;
+    if (log->sharer == NULL) {
+        return memcpy(durable_log_make(node, log, index), entry, bytes);
+    }
+    void *shared = share(node, log, index, entry, bytes);
+    disk_of(node)->shared_log = log;
+    reserve(node, log, log->count + 1);
+    ((void **)log->entries)[log->count++] = shared;
+    return shared;
+}
+
+/* Gives up the shared entries at these positions of the array. */
+static void release(const struct durable_log *log, uint64_t from, uint64_t until) {
+    for (uint64_t i = from; log->sharer != NULL && i < until; i++) {
+        shared_entry_release(log->sharer->cluster->arena, ((void **)log->entries)[i]);
+    }
+}
+
 void durable_log_cut(struct durable_log *log, uint64_t index) {
     if (index - log->first < log->count) {
+        release(log, index - log->first, log->count);
         log->count = index - log->first;
         log->durable = log->durable < index ? log->durable : index - 1;
     }
@@ -80,9 +131,11 @@ void durable_log_drop(struct durable_log *log, uint64_t index) {
         return;
     }
     uint64_t gone = index + 1 - log->first;
-    log->count = log->count > gone ? log->count - gone : 0;
+    gone = gone < log->count ? gone : log->count;
+    release(log, 0, gone);
+    log->count -= gone;
     if (log->count > 0) {
-        memmove(log->entries, (char *)log->entries + gone * log->entry_bytes, log->count * log->entry_bytes);
+        memmove(log->entries, (char *)log->entries + gone * slot_bytes(log), log->count * slot_bytes(log));
         memmove(log->places, log->places + gone, log->count * sizeof *log->places);
     }
     log->first = index + 1;
@@ -90,6 +143,7 @@ void durable_log_drop(struct durable_log *log, uint64_t index) {
 }
 
 void durable_log_restart(struct durable_log *log, uint64_t index) {
+    release(log, 0, log->count);
     log->first = index + 1;
     log->count = 0;
     log->durable = index;
@@ -104,10 +158,10 @@ void durable_log_write(struct node *node, struct durable_log *log, uint64_t inde
 }
 
 void durable_log_append(struct node *node, struct durable_log *log, const void *entry, size_t bytes) {
-    assert(bytes <= log->entry_bytes);
-    uint64_t index = durable_log_last(log) + 1;
-    memcpy(durable_log_make(node, log, index), entry, bytes);
-    durable_log_write(node, log, index, entry, bytes);
+    void *added = add_entry(node, log, entry, bytes);
+    const disk_ticket ticket =
+        log->sharer != NULL ? disk_append_shared(node, added, bytes) : node_log_append(node, added, bytes);
+    log->places[log->count - 1] = (struct durable_place){.ticket = ticket, .record = log->next_record++};
 }
 
 void durable_log_truncate(struct node *node, struct durable_log *log, uint64_t index) {
@@ -150,11 +204,21 @@ size_t durable_log_read(const struct node *node, const struct durable_log *log, 
     return bytes;
 }
 
-void *durable_log_restore(struct node *node, struct durable_log *log, uint64_t index) {
+static void begin_restoring(struct node *node, struct durable_log *log) {
     assert(node->disk != NULL && log->next_record >= node->disk->first && log->next_record < node->disk->end);
     if (log->capacity == 0) { /* reserves room for all remaining records, because most of them are entries */
         reserve(node, log, node->disk->end - log->next_record);
     }
+}
+
+void durable_log_restore_entry(struct node *node, struct durable_log *log, const void *entry, size_t bytes) {
+    begin_restoring(node, log);
+    add_entry(node, log, entry, bytes);
+    log->places[log->count - 1] = (struct durable_place){.record = log->next_record++};
+}
+
+void *durable_log_restore(struct node *node, struct durable_log *log, uint64_t index) {
+    begin_restoring(node, log);
     void *entry = durable_log_make(node, log, index);
     log->places[index - log->first] = (struct durable_place){.record = log->next_record++};
     return entry;

@@ -90,8 +90,9 @@ enum write_kind { WRITE_APPEND, WRITE_TRUNCATE, WRITE_TRIM, WRITE_PUT };
 
 struct disk_block {
     void *bytes;
-    size_t size;
-    size_t extra;       /* number of bytes that the block represents in addition to `size` */
+    size_t extra; /* number of bytes that the block represents in addition to `size` */
+    uint32_t size;
+    bool is_shared;     /* `bytes` is a reference to a shared entry (shared_entry.h) */
     bool is_unreadable; /* the disk reports an error for this block, and its content is lost */
 };
 
@@ -148,6 +149,7 @@ struct disk {
     size_t extra;
     struct disk_block *log; /* durable records first .. end-1, at log[number - first] */
     uint64_t first, end;
+    struct durable_log *shared_log; /* the running process's log, if that has had shared entries; else NULL */
     uint32_t log_capacity;
     struct disk_block *records; /* durable named records, followed by the numbered pages */
     uint32_t record_count, record_capacity;
@@ -551,6 +553,7 @@ void disk_log_set(struct node *node, uint64_t number, struct disk_block block);
 void disk_log_truncate(struct node *node, uint64_t end);
 void disk_log_trim(struct node *node, uint64_t first);
 struct disk_block disk_block_new(struct node *node, const void *bytes, size_t size);
+disk_ticket disk_append_shared(struct node *node, void *entry, size_t size); /* like node_log_append */
 void disk_block_free(struct node *node, struct disk_block *block);
 
 sim_time disk_time_of_bytes(const struct node *node, uint64_t bytes);

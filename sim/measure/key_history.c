@@ -40,6 +40,7 @@ static struct sort_entry *sorted_operations(const struct evidence *evidence, uin
 
 static struct entry *sorted_entries(const struct evidence *evidence, uint32_t *count) {
     struct sort_entry *sorted = sorted_operations(evidence, count);
+    sorted = memory_resize(sorted, *count, sizeof *sorted); /* without the room for sorting */
     struct entry *entries = memory_new(*count, sizeof *entries);
     for (uint32_t i = 0; i < *count; i++) {
         uint64_t key = evidence->history->operations[sorted[i].what].key;

@@ -14,10 +14,25 @@ void samples_add(struct samples *samples, const struct evidence *evidence, int64
 }
 
 /* Equal values are sorted by operation; usually they are in that order already. */
+/* Moves the item at order[i].what to i, cycle by cycle, so that no second array is needed. Overwrites `order`. */
+static void put_in_order(struct sample *items, struct sort_entry *order, uint32_t count) {
+    for (uint32_t first = 0; first < count; first++) {
+        const struct sample displaced = items[first];
+        uint32_t to = first;
+        while (order[to].what != first) {
+            const uint32_t from = (uint32_t)order[to].what;
+            items[to] = items[from];
+            order[to].what = to;
+            to = from;
+        }
+        items[to] = displaced;
+        order[to].what = to;
+    }
+}
+
 void samples_sort(struct samples *samples) {
     uint32_t count = samples->count;
     struct sort_entry *entries = memory_resize(NULL, 2 * (size_t)count, sizeof *entries);
-    struct sample *sorted = memory_resize(NULL, count, sizeof *sorted);
     bool is_ordered = true;
     for (uint32_t i = 0; i < count; i++) {
         entries[i] = (struct sort_entry){samples->items[i].operation, i};
@@ -30,12 +45,8 @@ void samples_sort(struct samples *samples) {
         entries[i].key = sort_key_of(samples->items[entries[i].what].value);
     }
     sort_entries(entries, entries + count, count);
-    for (uint32_t i = 0; i < count; i++) {
-        sorted[i] = samples->items[entries[i].what];
-    }
+    put_in_order(samples->items, entries, count);
     free(entries);
-    free(samples->items);
-    *samples = (struct samples){sorted, count, count};
 }
 
 void samples_free(struct samples *samples) {

@@ -465,8 +465,19 @@ static enum verdict worse_of(enum verdict a, enum verdict b) {
     return a == VERDICT_INCONCLUSIVE || b == VERDICT_INCONCLUSIVE ? VERDICT_INCONCLUSIVE : VERDICT_HOLDS;
 }
 
+/* A lean run cannot go on, so its checks and metrics can have the memory that further events would need. */
+static void make_room(struct run *run) {
+    cluster_forget_logs(run->cluster);
+    for (uint32_t i = 0; i < run->scenario->system_count; i++) {
+        invariants_finish(run->invariants[i]);
+    }
+}
+
 void run_conclude(struct run *run) {
     run_finish_tests(run);
+    if (run->options.is_lean) {
+        make_room(run);
+    }
     load_finish(run->load);
     measures_finish(run->measures);
     run->ended = world_now(run->world);

@@ -28,7 +28,7 @@ START_TEST(memory_is_aligned_zero_and_disjoint) {
     const uint8_t *end = arena.base;
     for (size_t size = 0; size <= 5000; size++) {
         uint8_t *memory = arena_alloc(&arena, size);
-        ck_assert_uint_eq((uintptr_t)memory % (size >= 64 ? 64 : 16), 0);
+        ck_assert_uint_eq((uintptr_t)memory % (size == 64 || size > 96 ? 64 : size > 64 ? 32 : 16), 0);
         ck_assert(memory >= end);
         ck_assert(is_zero(memory, size));
         memset(memory, 0xff, size);

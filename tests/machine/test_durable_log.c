@@ -209,6 +209,90 @@ START_TEST(entries_made_before_their_turn_are_zero_and_not_durable_until_written
 }
 END_TEST
 
+/* ---- Shared entries ---- */
+
+static struct durable_log shared[2];
+
+static void set_up_two(void) {
+    lab_prepare(&lab, 2, 1);
+    lab.systems[0].disk_sync = dist_constant(5 * MS);
+}
+
+static void start_sharing(uint64_t seed) {
+    lab_start(&lab, seed);
+    for (uint32_t i = 0; i < 2; i++) {
+        durable_log_begin_shared(lab.nodes[i], &shared[i], 2 * sizeof(uint64_t));
+    }
+}
+
+static void append_at(uint32_t node, uint64_t value) {
+    durable_log_append(lab.nodes[node], &shared[node], &value, sizeof value);
+    lab_tell(&lab, node, TASK_COUNT_UP, 0, 0);
+}
+
+static const uint64_t *shared_at(uint32_t node, uint64_t index) {
+    return durable_log_at(&shared[node], index);
+}
+
+static uint64_t record_at(uint32_t node, uint64_t number) {
+    size_t bytes = 0;
+    const uint64_t *record = node_log_read(lab.nodes[node], number, &bytes);
+    ck_assert_uint_eq(bytes, sizeof *record);
+    return *record;
+}
+
+START_TEST(replicas_share_equal_entries_and_keep_different_ones) {
+    start_sharing(1);
+    append_at(0, 11);
+    append_at(0, 12);
+    append_at(1, 11);
+    append_at(1, 99);
+    ck_assert_ptr_eq(shared_at(0, 1), shared_at(1, 1));
+    ck_assert_uint_eq(shared_at(0, 1)[1], 0); /* the part that was not given */
+    ck_assert_uint_eq(*shared_at(0, 2), 12);
+    ck_assert_uint_eq(*shared_at(1, 2), 99);
+    durable_log_truncate(lab.nodes[0], &shared[0], 1);
+    append_at(0, 13);
+    lab_run(&lab, 20 * MS);
+    append_at(0, 14); /* it would get the memory of an entry that was freed too early */
+    ck_assert_uint_eq(*shared_at(1, 1), 11);
+    ck_assert_uint_eq(record_at(1, 0), 11);
+    ck_assert_uint_eq(record_at(0, 0), 13);
+}
+END_TEST
+
+START_TEST(corruption_changes_one_disk_and_no_memory) {
+    lab_add_fault(&lab, "rot", FAULT_CORRUPT_DISK, 10 * MS, SIM_NEVER)->targets = first_node;
+    lab.faults[0].records = 1;
+    start_sharing(1);
+    append_at(0, 11);
+    append_at(1, 11);
+    lab_run(&lab, 20 * MS);
+    ck_assert_uint_ne(record_at(0, 0), 11);
+    ck_assert_uint_eq(record_at(1, 0), 11);
+    ck_assert_uint_eq(*shared_at(0, 1), 11);
+    ck_assert_uint_eq(*shared_at(1, 1), 11);
+}
+END_TEST
+
+START_TEST(entries_that_no_log_needs_are_freed) {
+    start_sharing(1);
+    size_t used = 0;
+    for (uint64_t round = 1; round <= 200; round++) {
+        for (uint32_t node = 0; node < 2; node++) {
+            append_at(node, round);
+        }
+        for (uint32_t node = 0; node < 2; node++) {
+            durable_log_drop(&shared[node], round);
+            durable_log_trim(lab.nodes[node], &shared[node]);
+        }
+        lab_run(&lab, (sim_time)round * 20 * MS);
+        used = round == 100 ? world_state(lab.world)->used : used;
+    }
+    ck_assert_uint_eq(world_state(lab.world)->used, used);
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("durable_log");
     TCase *tcase = tcase_create("durable_log");
@@ -221,6 +305,12 @@ static Suite *make_suite(void) {
     tcase_add_test(tcase, the_beginning_goes_from_memory_first_and_then_from_the_disk);
     tcase_add_test(tcase, entries_made_before_their_turn_are_zero_and_not_durable_until_written);
     suite_add_tcase(suite, tcase);
+    TCase *sharing = tcase_create("shared entries");
+    tcase_add_checked_fixture(sharing, set_up_two, tear_down);
+    tcase_add_test(sharing, replicas_share_equal_entries_and_keep_different_ones);
+    tcase_add_test(sharing, corruption_changes_one_disk_and_no_memory);
+    tcase_add_test(sharing, entries_that_no_log_needs_are_freed);
+    suite_add_tcase(suite, sharing);
     return suite;
 }
 

@@ -138,8 +138,11 @@ static void follow(struct invariants *invariants, const struct probe *probe) {
  * applied to the mirror. */
 
 static bool repeats_append(struct invariants *invariants, struct log_mirror *mirror, const struct probe *probe) {
-    if (mirror->length >= mirror->judged || probe->a != (uint64_t)mirror->length + 1 || mirror->leads ||
-        mirror->entries[mirror->length].term != probe->b || mirror->entries[mirror->length].content != probe->c) {
+    if (mirror->length >= mirror->judged || probe->a != (uint64_t)mirror->length + 1 || mirror->leads) {
+        return false;
+    }
+    const struct log_entry *judged = mirror_entry(invariants, mirror, probe->a);
+    if (judged->term != probe->b || judged->content != probe->c) {
         return false;
     }
     invariants->results[INVARIANT_LOG_MATCHING].looked_at++;

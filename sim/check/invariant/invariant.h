@@ -67,6 +67,9 @@ void invariants_crashed(struct invariants *invariants, node_id node);
  * whatever happens next. */
 uint64_t invariants_digest(const struct invariants *invariants);
 
+/* Frees the memory of past probes. After this, only invariants_result may be called. */
+void invariants_finish(struct invariants *invariants);
+
 struct check_result invariants_result(const struct invariants *invariants, enum invariant_kind kind);
 
 /* The term of the entry that a node of the system has at an index; 0 if it has none. */

@@ -72,11 +72,36 @@ const char *invariants_node_name(const struct invariants *invariants, node_id no
     return invariants->name_of(invariants->context, node);
 }
 
+/* Takes the first `count` entries from the committed log from now on. */
+static void skip_entries(struct log_mirror *mirror, uint32_t count) {
+    assert(count > mirror->skipped);
+    if (mirror->length > count) {
+        memmove(mirror->entries, mirror->entries + (count - mirror->skipped),
+                (mirror->length - count) * sizeof *mirror->entries);
+    }
+    mirror->skipped = count;
+}
+
+/* Skipping pays off only if it frees half of the array; otherwise the array grows. */
+static void make_room(struct invariants *invariants, struct log_mirror *mirror) {
+    const uint32_t known = invariants->committed_count < mirror->length ? invariants->committed_count : mirror->length;
+    if (known > mirror->skipped + mirror->capacity / 2 &&
+        mirror_entry(invariants, mirror, known)->chain == invariants->committed[known - 1].entry.chain) {
+        skip_entries(mirror, known);
+    }
+    mirror->entries = arena_array_reserve(invariants->arena, mirror->entries, mirror->length - mirror->skipped,
+                                          &mirror->capacity, sizeof *mirror->entries);
+}
+
 void mirror_append(struct invariants *invariants, struct log_mirror *mirror, uint64_t term, uint64_t content) {
     uint64_t chain = log_chain(invariants, mirror, mirror->length, term, content);
-    mirror->entries = arena_array_reserve(invariants->arena, mirror->entries, mirror->length - mirror->base,
-                                          &mirror->capacity, sizeof *mirror->entries);
-    mirror->entries[mirror->length - mirror->base] = (struct log_entry){term, content, chain};
+    if (mirror->skipped > mirror->length) {
+        mirror->skipped = mirror->length;
+    }
+    if (mirror->length - mirror->skipped == mirror->capacity) {
+        make_room(invariants, mirror);
+    }
+    mirror->entries[mirror->length - mirror->skipped] = (struct log_entry){term, content, chain};
     mirror->judged = mirror->judged < mirror->length ? mirror->judged : mirror->length;
     mirror->length++;
 }
@@ -101,14 +126,15 @@ void mirror_rebase(struct invariants *invariants, struct log_mirror *mirror, uin
         return;
     }
     uint32_t kept = mirror->length > base ? mirror->length - base : 0;
-    if (kept > 0) {
-        memmove(mirror->entries, mirror->entries + (base - mirror->base), kept * sizeof *mirror->entries);
+    if (base > mirror->skipped) {
+        skip_entries(mirror, base);
     }
     mirror->judged = 0;
     mirror->base = base;
     mirror->length = base + kept;
-    uint64_t chain = invariants->committed[base - 1].entry.chain;
-    for (uint32_t i = 0; i < kept; i++) { /* the chains stay as they were, unless they followed another log */
+    uint64_t chain = invariants->committed[mirror->skipped - 1].entry.chain;
+    for (uint32_t i = 0; mirror->skipped + i < mirror->length;
+         i++) { /* the chains stay as they were, unless they followed another log */
         struct log_entry *entry = &mirror->entries[i];
         chain = hash_add(hash_add(chain, entry->term), entry->content);
         if (entry->chain == chain) {
@@ -133,6 +159,24 @@ void mirror_stop_leading(struct invariants *invariants, struct log_mirror *mirro
             mirror->leads = false;
         }
     }
+}
+
+static void free_facts(struct arena *arena, struct fact_table *table) {
+    arena_free(arena, table->facts, table->capacity * sizeof *table->facts);
+    arena_free(arena, table->listed, table->listed_capacity * sizeof *table->listed);
+    *table = (struct fact_table){0};
+}
+
+void invariants_finish(struct invariants *invariants) {
+    struct arena *arena = invariants->arena;
+    free_facts(arena, &invariants->chain_of);
+    free_facts(arena, &invariants->decided);
+    free_facts(arena, &invariants->proposed);
+    arena_free(arena, invariants->committed, invariants->committed_capacity * sizeof *invariants->committed);
+    arena_free(arena, invariants->applied, invariants->applied_capacity * sizeof *invariants->applied);
+    invariants->committed = NULL;
+    invariants->applied = NULL;
+    invariants->count = invariants->committed_capacity = invariants->applied_capacity = 0;
 }
 
 /* Entries of a log without terms have term 0, which would only distract readers. */

@@ -10,12 +10,13 @@ struct log_entry {
     uint64_t term, content, chain;
 };
 
-/* A node's log as its probes describe it. The first `base` entries, which a snapshot covers, equal those of the
- * committed log and are not kept twice: index base + 1 is entries[0]. */
+/* A node's log as its probes describe it. The first `skipped` entries equal those of the committed log, and are not
+ * kept twice: index skipped + 1 is entries[0]. */
 struct log_mirror {
     struct log_entry *entries;
-    uint32_t base;
-    uint32_t length; /* including the base */
+    uint32_t skipped; /* at least `base`; after a truncation or crash, it may exceed `length` */
+    uint32_t base;    /* number of entries that a snapshot covers */
+    uint32_t length;  /* including the base */
     uint32_t capacity;
     uint32_t judged;  /* number of entries that passed log-matching at their positions; not reset by a crash */
     uint32_t applied; /* entries applied since the log was last empty */
@@ -116,7 +117,10 @@ const char *invariants_node_name(const struct invariants *invariants, node_id no
 /* The entry at an index, from 1 to the log's length. */
 static inline const struct log_entry *mirror_entry(const struct invariants *invariants, const struct log_mirror *mirror,
                                                    uint64_t index) {
-    return index <= mirror->base ? &invariants->committed[index - 1].entry : &mirror->entries[index - mirror->base - 1];
+    if (index <= mirror->skipped) {
+        return &invariants->committed[index - 1].entry;
+    }
+    return &mirror->entries[index - mirror->skipped - 1];
 }
 
 /* The chain of an entry that follows the first `length` entries of the log. */
