@@ -150,6 +150,7 @@ command_sources += [
   'bench/engine.c',
   'bench/growth.c',
   'bench/growth_cases.c',
+  'bench/hunts.c',
   'bench/memory.c',
   'bench/processes.c',
   'bench/systems.c',

@@ -50,6 +50,9 @@ void bench_systems(struct bench *bench);
 /* designs.c */
 void bench_designs(struct bench *bench);
 
+/* hunts.c */
+void bench_hunts(struct bench *bench);
+
 /* memory.c */
 void bench_snapshots(struct bench *bench);
 void bench_memory(struct bench *bench);
