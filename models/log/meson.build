@@ -3,4 +3,4 @@ model_libs += static_library('model_log',
    'partition_state.c', 'retention.c', 'group_offsets.c', 'produce.c', 'insync.c', 'fetch.c', 'follow.c', 'group.c',
    'transaction.c', 'assign.c', 'library.c', 'producer.c', 'producer_transaction.c', 'consumer.c', 'member.c',
    'consume.c'],
-  include_directories: root_includes)
+  c_args: path_args, include_directories: root_includes)

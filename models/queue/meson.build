@@ -3,4 +3,4 @@ model_libs += static_library('model_queue',
    'connection.c',
    'timeouts.c', 'topic.c', 'message.c', 'dead_letters.c', 'list.c', 'image.c', 'log.c', 'snapshot.c', 'elect.c',
    'replicate.c', 'follow.c'],
-  include_directories: root_includes)
+  c_args: path_args, include_directories: root_includes)

@@ -14,11 +14,13 @@ enum { FAN_OUT = 16, LEAF_LEVEL = 3, LEAVES = 4096, FIRST_LEAF = 1 + 16 + 256 };
 enum { MOST_ENTRIES = 256, MOST_CELLS = 64 }; /* entries, and cells, in one message */
 enum { MOST_SYNC_BYTES = 96 << 10 }; /* size limit of a message with cells; fewer cells fit if their clocks are long */
 
+/* The cells that both nodes have are in one list for each leaf. A link is a cell's index plus 1, or 0 at the end. */
 struct quorum_tree {
     uint64_t hashes[FIRST_LEAF + LEAVES];
-    uint32_t starts[LEAVES + 1]; /* for each leaf: where it begins in `order` */
-    uint32_t *order;             /* cells that both nodes have, sorted by leaf */
+    uint32_t first[LEAVES];
+    uint32_t *next; /* by cell */
     uint32_t capacity;
+    bool has_cells[FIRST_LEAF]; /* by inner node. With few keys, most have none, and need no work */
 };
 
 struct entry {
@@ -55,31 +57,37 @@ static bool is_shared(const struct node *node, const struct quorum *quorum, cons
     return node_set_has(&homes, quorum->self) && node_set_has(&homes, peer);
 }
 
-static void sort_by_leaf(struct node *node, struct quorum *quorum, struct quorum_tree *tree, uint32_t peer) {
+static uint32_t parent_of(uint32_t at) {
+    return (at - 1) / FAN_OUT; /* levels are stored one after another */
+}
+
+static void clear_leaves(struct quorum_tree *tree) {
+    for (uint32_t leaf = 0; leaf < LEAVES; leaf += FAN_OUT) {
+        if (tree->has_cells[parent_of(FIRST_LEAF + leaf)]) {
+            memset(&tree->first[leaf], 0, FAN_OUT * sizeof tree->first[0]);
+            memset(&tree->hashes[FIRST_LEAF + leaf], 0, FAN_OUT * sizeof tree->hashes[0]);
+        }
+    }
+    memset(tree->has_cells, 0, sizeof tree->has_cells);
+}
+
+static void fill_leaves(struct node *node, struct quorum *quorum, struct quorum_tree *tree, uint32_t peer) {
     const struct node_table *table = &quorum->table;
     if (tree->capacity < table->count) {
         tree->capacity = table->capacity;
-        node_free(node, tree->order);
-        tree->order = node_alloc(node, tree->capacity * sizeof *tree->order);
+        node_free(node, tree->next);
+        tree->next = node_alloc(node, tree->capacity * sizeof *tree->next);
     }
-    memset(tree->starts, 0, sizeof tree->starts);
-    for (uint32_t i = 0; i < table->count; i++) {
-        if (is_shared(node, quorum, quorum_cell_at(table, i), peer)) {
-            tree->starts[leaf_of(quorum_cell_at(table, i)->key) + 1]++;
+    for (uint32_t i = table->count; i-- > 0;) { /* backwards, so that each list is in the order of the table */
+        const struct quorum_cell *cell = quorum_cell_at(table, i);
+        if (is_shared(node, quorum, cell, peer)) {
+            const uint32_t leaf = leaf_of(cell->key), parent = parent_of(FIRST_LEAF + leaf);
+            tree->next[i] = tree->first[leaf];
+            tree->first[leaf] = i + 1;
+            tree->hashes[FIRST_LEAF + leaf] += quorum_digest(cell->data); /* a sum, so the order does not matter */
+            tree->has_cells[parent] = tree->has_cells[parent_of(parent)] = true;
         }
     }
-    for (uint32_t leaf = 0; leaf < LEAVES; leaf++) {
-        tree->starts[leaf + 1] += tree->starts[leaf];
-    }
-    uint32_t count = tree->starts[LEAVES];
-    for (uint32_t i = table->count; i-- > 0;) { /* backwards: starts[leaf + 1] moves down to where the leaf begins */
-        if (is_shared(node, quorum, quorum_cell_at(table, i), peer)) {
-            tree->order[--tree->starts[leaf_of(quorum_cell_at(table, i)->key) + 1]] = i;
-        }
-    }
-    memmove(tree->starts, tree->starts + 1, LEAVES * sizeof tree->starts[0]);
-    tree->starts[LEAVES] = count;
-    assert(tree->starts[0] == 0); /* every cell that was counted has got its place */
 }
 
 static uint64_t hash_of_children(const uint64_t children[static FAN_OUT]) {
@@ -95,19 +103,19 @@ static struct quorum_tree *tree_with(struct node *node, struct quorum *quorum, u
         quorum->tree = node_alloc(node, sizeof *quorum->tree);
     }
     struct quorum_tree *tree = quorum->tree;
-    sort_by_leaf(node, quorum, tree, peer);
-    for (uint32_t leaf = 0; leaf < LEAVES; leaf++) {
-        uint64_t sum = 0; /* a sum, so the order of the keys does not matter */
-        for (uint32_t i = tree->starts[leaf]; i < tree->starts[leaf + 1]; i++) {
-            sum += quorum_digest(quorum_cell_at(&quorum->table, tree->order[i])->data);
+    clear_leaves(tree);
+    fill_leaves(node, quorum, tree, peer);
+    for (uint32_t level = LEAF_LEVEL; level-- > 0;) {
+        bool knows_empty = false;
+        uint64_t empty = 0; /* the hash of all nodes of this level that have no cells */
+        for (uint32_t at = first_of_level[level]; at < first_of_level[level + 1]; at++) {
+            const uint64_t *children = &tree->hashes[at * FAN_OUT + 1];
+            if (!tree->has_cells[at] && !knows_empty) { /* also for the root, which is never marked */
+                empty = hash_of_children(children);
+                knows_empty = true;
+            }
+            tree->hashes[at] = tree->has_cells[at] ? hash_of_children(children) : empty;
         }
-        tree->hashes[FIRST_LEAF + leaf] = sum;
-    }
-    static const uint64_t empty[FAN_OUT] = {0};
-    const uint64_t empty_hash = hash_of_children(empty); /* with few keys, most leaves are empty */
-    for (uint32_t at = FIRST_LEAF; at-- > 0;) {
-        const uint64_t *children = &tree->hashes[at * FAN_OUT + 1]; /* levels are stored one after another */
-        tree->hashes[at] = memcmp(children, empty, sizeof empty) == 0 ? empty_hash : hash_of_children(children);
     }
     return tree;
 }
@@ -177,8 +185,8 @@ static void send_leaf(struct node *node, struct quorum *quorum, node_id to, uint
     size_t bytes = sizeof *message;
     uint32_t encoded = 0;
     *message = (struct sync_message){.leaf = leaf, .wants_reply = answered == NULL};
-    for (uint32_t i = tree->starts[leaf]; i < tree->starts[leaf + 1]; i++) {
-        const struct quorum_cell *cell = quorum_cell_at(&quorum->table, tree->order[i]);
+    for (uint32_t link = tree->first[leaf]; link != 0; link = tree->next[link - 1]) {
+        const struct quorum_cell *cell = quorum_cell_at(&quorum->table, link - 1);
         const struct quorum_data *known = answered != NULL ? said(answered, cell->key) : NULL;
         if (!node_disk_done(node, cell->ticket) ||
             (known != NULL && quorum_digest(known) == quorum_digest(cell->data))) {

@@ -13,6 +13,18 @@ static int compare_points(const void *left, const void *right) {
     return (a->node > b->node) - (a->node < b->node);
 }
 
+static uint32_t count_regions(const uint32_t *regions, uint32_t nodes) {
+    uint32_t count = 0;
+    for (uint32_t node = 0; regions != NULL && node < nodes; node++) {
+        uint32_t first = 0;
+        while (regions[first] != regions[node]) {
+            first++;
+        }
+        count += first == node;
+    }
+    return count;
+}
+
 struct quorum_ring quorum_ring_make(struct quorum_point *points, const uint32_t *regions, uint32_t nodes,
                                     uint32_t vnodes, uint64_t salt) {
     for (uint32_t node = 0; node < nodes; node++) {
@@ -22,7 +34,7 @@ struct quorum_ring quorum_ring_make(struct quorum_point *points, const uint32_t 
         }
     }
     qsort(points, (size_t)nodes * vnodes, sizeof *points, compare_points);
-    return (struct quorum_ring){points, nodes * vnodes, nodes, nodes, regions};
+    return (struct quorum_ring){points, nodes * vnodes, nodes, nodes, count_regions(regions, nodes), regions};
 }
 
 void quorum_ring_keep(struct quorum_ring *ring, const struct node_set *members) {
@@ -118,7 +130,9 @@ uint32_t quorum_ring_walk(const struct quorum_ring *ring, enum quorum_placement 
     replicas = replicas < count ? replicas : count;
     /* One node from each region, then a second from each, and so on. */
     for (uint32_t most = 0; placement == QUORUM_PLACE_REGIONS && found < replicas; most++) {
-        found = walk(ring, start, most, nodes, found, replicas);
+        assert(ring->region_count > 0);
+        const uint32_t full_round = found + ring->region_count; /* the rest of the ring could add nothing */
+        found = walk(ring, start, most, nodes, found, full_round < replicas ? full_round : replicas);
     }
     found = walk(ring, start, UINT32_MAX, nodes, found, count);
     assert(found == count); /* Dynamo 4.3: the preference list has that many distinct nodes */

@@ -20,6 +20,7 @@ struct quorum_ring {
     struct quorum_point *points; /* sorted by position */
     uint32_t point_count, node_count;
     uint32_t holder_count;   /* nodes that own points */
+    uint32_t region_count;   /* distinct values in `regions` */
     const uint32_t *regions; /* region of each node */
 };
 

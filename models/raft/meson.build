@@ -3,4 +3,4 @@ model_libs += static_library('model_raft',
    'apply.c', 'request.c', 'read.c', 'forward.c', 'queue.c', 'log.c', 'disk.c', 'expiry.c', 'snapshot.c',
    'state_encoding.c', 'snapshot_send.c', 'snapshot_receive.c', 'members.c', 'membership_change.c', 'transfer.c',
    'database.c', 'stage.c'],
-  include_directories: root_includes)
+  c_args: path_args, include_directories: root_includes)

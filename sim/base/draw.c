@@ -2,7 +2,7 @@
 
 #include "sim/base/hash.h"
 
-uint64_t draw_key(uint64_t seed, enum draw_purpose purpose, uint64_t entity) {
+inline uint64_t draw_key(uint64_t seed, enum draw_purpose purpose, uint64_t entity) {
     return hash_add(hash_add(hash_mix(seed + DRAW_GOLDEN), (uint64_t)purpose + 1), entity);
 }
 

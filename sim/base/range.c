@@ -65,8 +65,12 @@ bool range_is_worth_clearing(size_t used) {
 
 void range_give_back(struct range range, bool is_zero) {
     if (is_zero && range.mapped == range.bytes) {
-        struct range last = kept[MOST_KEPT - 1];
-        memmove(kept + 1, kept, (MOST_KEPT - 1) * sizeof *kept);
+        size_t end = 0; /* the first free place; if there is none, the oldest range has to go */
+        while (end < MOST_KEPT - 1 && kept[end].base != NULL) {
+            end++;
+        }
+        struct range last = kept[end];
+        memmove(kept + 1, kept, end * sizeof *kept);
         kept[0] = range;
         range = last;
     }

@@ -40,33 +40,74 @@ void text_add_bytes(struct text *text, const char *bytes, size_t length) {
     text->bytes[text->length] = '\0';
 }
 
-static void add_integer(struct text *text, int64_t number) {
-    char digits[24], *first = digits + sizeof digits;
-    uint64_t rest = number < 0 ? -(uint64_t)number : (uint64_t)number;
-    do {
-        *--first = (char)('0' + rest % 10);
-        rest /= 10;
-    } while (rest > 0);
-    if (number < 0) {
-        *--first = '-';
+static size_t write_digits(char *text, uint64_t number) {
+    size_t length = 1;
+    for (uint64_t rest = number; rest >= 10; rest /= 10) {
+        length++;
     }
-    text_add_bytes(text, first, (size_t)(digits + sizeof digits - first));
+    text[length] = '\0';
+    for (size_t i = length; i-- > 0; number /= 10) {
+        text[i] = (char)('0' + number % 10);
+    }
+    return length;
 }
 
-/* The commonest formats need no printf, which is slow to start. False: this is another format. */
-static bool add_plain(struct text *text, const char *format, va_list arguments) {
-    const char *mark = strchr(format, '%');
-    if (mark == NULL) {
-        text_add_bytes(text, format, strlen(format));
-        return true;
+size_t text_write_unsigned(char text[static TEXT_INTEGER_BYTES], uint64_t number) {
+    return write_digits(text, number);
+}
+
+size_t text_write_signed(char text[static TEXT_INTEGER_BYTES], int64_t number) {
+    if (number >= 0) {
+        return write_digits(text, (uint64_t)number);
     }
-    const size_t length = strlen("%" PRId64);
-    if (strncmp(mark, "%" PRId64, length) != 0 || strchr(mark + length, '%') != NULL) {
-        return false;
+    text[0] = '-';
+    return 1 + write_digits(text + 1, -(uint64_t)number);
+}
+
+/* Adds the conversion that follows a '%', and returns its length; 0 if it is not %s, or %d or %u of some size. */
+static size_t add_conversion(struct text *text, const char *at, va_list *arguments) {
+    size_t longs = 0;
+    while (longs < 2 && at[longs] == 'l') {
+        longs++;
     }
-    text_add_bytes(text, format, (size_t)(mark - format));
-    add_integer(text, va_arg(arguments, int64_t));
-    text_add_bytes(text, mark + length, strlen(mark + length));
+    if (at[0] == 's') {
+        const char *string = va_arg(*arguments, const char *);
+        if (string == NULL) {
+            return 0;
+        }
+        text_add_bytes(text, string, strlen(string));
+        return 1;
+    }
+    reserve(text, TEXT_INTEGER_BYTES);
+    char *end = text->bytes + text->length;
+    if (at[longs] == 'd') {
+        text->length += text_write_signed(end, longs == 0   ? va_arg(*arguments, int)
+                                               : longs == 1 ? va_arg(*arguments, long)
+                                                            : va_arg(*arguments, long long));
+    } else if (at[longs] == 'u') {
+        text->length += text_write_unsigned(end, longs == 0   ? va_arg(*arguments, unsigned)
+                                                 : longs == 1 ? va_arg(*arguments, unsigned long)
+                                                              : va_arg(*arguments, unsigned long long));
+    } else {
+        return 0;
+    }
+    return longs + 1;
+}
+
+/* The commonest formats need no printf, which is slow to start. False: this is another format, and nothing was added.
+ */
+static bool add_plain(struct text *text, const char *format, va_list *arguments) {
+    const size_t before = text->length;
+    for (const char *mark = strchr(format, '%'); mark != NULL; mark = strchr(format, '%')) {
+        text_add_bytes(text, format, (size_t)(mark - format));
+        const size_t length = add_conversion(text, mark + 1, arguments);
+        if (length == 0) {
+            text->length = before;
+            return false;
+        }
+        format = mark + 1 + length;
+    }
+    text_add_bytes(text, format, strlen(format));
     return true;
 }
 
@@ -74,7 +115,7 @@ void text_add(struct text *text, const char *format, ...) {
     assert(format != NULL); /* gcc with the undefined behaviour sanitizer assumes that it may be NULL */
     va_list arguments;
     va_start(arguments, format);
-    const bool is_added = add_plain(text, format, arguments);
+    const bool is_added = add_plain(text, format, &arguments);
     va_end(arguments);
     if (is_added) {
         return;
@@ -248,6 +289,11 @@ void text_add_json(struct text *text, const char *string) {
     size_t left = strlen(string);
     text_add_bytes(text, "\"", 1);
     while (left > 0) {
+        if (*at >= ' ' && *at <= '~' && *at != '"' && *at != '\\' && *at != '[') { /* the usual case */
+            at++;
+            left--;
+            continue;
+        }
         size_t length = sequence_length(at, left);
         bool is_escaped = length > 0 && needs_json_escape(string, (const char *)at);
         if (length == 0 || is_escaped) {
@@ -273,7 +319,7 @@ void text_add_json_number(struct text *text, double number) {
         return;
     }
     double magnitude = number < 0 ? -number : number;
-    if (magnitude >= 1 && magnitude < 1e15 && number == (double)(int64_t)number) {
+    if (magnitude < 1e15 && (magnitude >= 1 || !__builtin_signbit(number)) && number == (double)(int64_t)number) {
         text_add(text, "%" PRId64, (int64_t)number); /* a shortcut: the search below gives the same result */
         return;
     }

@@ -4,6 +4,8 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
+#include <string.h>
 
 /* A growing string on the C heap, for output that is built before it is written. An all-zero struct is an empty
  * text. */
@@ -21,6 +23,17 @@ void text_add_json_number(struct text *text, double number);
  * before it; numbers stay as they are. */
 void text_add_csv(struct text *text, const char *cell);
 void text_free(struct text *text);
+
+/* Writes a number in decimal, with a NUL after it, and returns its length. This is several times as fast as snprintf.
+ */
+enum { TEXT_INTEGER_BYTES = 24 };
+size_t text_write_unsigned(char text[static TEXT_INTEGER_BYTES], uint64_t number);
+size_t text_write_signed(char text[static TEXT_INTEGER_BYTES], int64_t number);
+
+/* For searches in tables of names: most names differ in their first letter, and then need no call. */
+static inline bool text_is_same(const char *a, const char *b) {
+    return a[0] == b[0] && strcmp(a, b) == 0;
+}
 
 /* Returns the name, out of `count`, that `word` most likely meant; NULL if none is close. A name is close if its edit
  * distance, with transpositions and ignoring case, is at most a third of the length of `word`, or is 1. In a tie, the

@@ -3,6 +3,8 @@
  * locale. */
 #include "sim/base/units.h"
 
+#include "sim/base/text.h"
+
 #include <float.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -158,6 +160,9 @@ static bool read_unit(const char **from, const char *text, const struct unit_fam
         return false;
     }
     for (size_t i = 0; i < family->count; i++) {
+        if (family->units[i].name[0] != at[0]) {
+            continue;
+        }
         bool is_last = strcmp(at, family->units[i].name) == 0;
         const char *next = family == &durations ? next_part(at, &family->units[i]) : NULL;
         if (is_last || next != NULL) {
@@ -426,23 +431,30 @@ char *units_write_duration(char *text, size_t size, int64_t ns) {
     static const struct {
         const char *name;
         uint64_t one;
-        int decimals;
-    } scales[] = {{"s", 1000000000, 9}, {"ms", 1000000, 6}, {"us", 1000, 3}, {"ns", 1, 0}};
+    } scales[] = {{"s", 1000000000}, {"ms", 1000000}, {"us", 1000}, {"ns", 1}};
     uint64_t magnitude = ns < 0 ? -(uint64_t)ns : (uint64_t)ns;
     size_t i = 0;
     while (magnitude != 0 && magnitude < scales[i].one) {
         i++;
     }
-    char decimals[32] = "";
-    uint64_t rest = magnitude % scales[i].one;
+    char written[2 * TEXT_INTEGER_BYTES] = "-";
+    size_t length = ns < 0;
+    length += text_write_unsigned(written + length, magnitude / scales[i].one);
+    const uint64_t rest = magnitude % scales[i].one;
     if (rest != 0) {
-        int width = scales[i].decimals;
-        for (; rest % 10 == 0; rest /= 10) {
-            width--;
+        const size_t point = length;
+        length += text_write_unsigned(written + point, scales[i].one + rest); /* its leading 1 becomes the point */
+        written[point] = '.';
+        while (written[length - 1] == '0') {
+            length--;
         }
-        snprintf(decimals, sizeof decimals, ".%0*llu", width, (unsigned long long)rest);
     }
-    snprintf(text, size, "%s%llu%s%s", ns < 0 ? "-" : "", (unsigned long long)(magnitude / scales[i].one), decimals,
-             scales[i].name);
+    memcpy(written + length, scales[i].name, strlen(scales[i].name) + 1);
+    length += strlen(scales[i].name);
+    if (size > 0) {
+        length = length < size ? length : size - 1;
+        memcpy(text, written, length);
+        text[length] = '\0';
+    }
     return text;
 }

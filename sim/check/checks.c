@@ -779,7 +779,7 @@ const struct check checks[] = {
 
 const struct check *check_find(const char *name) {
     for (const struct check *check = checks; check->name != NULL; check++) {
-        if (strcmp(check->name, name) == 0) {
+        if (text_is_same(check->name, name)) {
             return check;
         }
     }
@@ -788,7 +788,7 @@ const struct check *check_find(const char *name) {
 
 const struct claim *check_claimed_by(const struct model *model, const char *name) {
     const struct claim *claim = model->claims; /* a plug-in may have no claims */
-    while (claim != NULL && claim->check != NULL && strcmp(claim->check, name) != 0) {
+    while (claim != NULL && claim->check != NULL && !text_is_same(claim->check, name)) {
         claim++;
     }
     return claim != NULL && claim->check != NULL ? claim : NULL;

@@ -31,6 +31,7 @@ struct writer {
     struct text *out;
     bool has_rows;       /* values are single written values, not lists */
     bool doubts_retries; /* a transaction with several attempts is written as one whose outcome is unknown */
+    bool has_times;      /* the judge needs only the order of the events */
     int64_t *elements;   /* elements of a list, the last one first */
     uint32_t capacity;
 };
@@ -151,7 +152,10 @@ static void write_event(struct writer *writer, const struct moment *event, uint3
     text_add(writer->out, "{:type :%s, :process %u, :f :txn, :value ", event->is_end ? ends[outcome] : "invoke",
              process);
     write_parts(writer, operation, is_done);
-    text_add(writer->out, ", :time %" PRId64 "}\n", event->at);
+    if (writer->has_times) {
+        text_add(writer->out, ", :time %" PRId64, event->at);
+    }
+    text_add(writer->out, "}\n");
 }
 
 /* Whether any client wrote rows or read a range. A workload that only reads single keys finds nothing in either
@@ -172,12 +176,13 @@ static bool has_rows(const struct cluster *cluster, const struct history *histor
 }
 
 static void write_history(const struct cluster *cluster, const struct history *history, uint16_t workload,
-                          bool doubts_retries, struct text *out) {
+                          bool doubts_retries, bool has_times, struct text *out) {
     struct writer writer = {.cluster = cluster,
                             .history = history,
                             .out = out,
                             .has_rows = has_rows(cluster, history, workload),
-                            .doubts_retries = doubts_retries};
+                            .doubts_retries = doubts_retries,
+                            .has_times = has_times};
     uint32_t count, clients = 0;
     struct moment *events = list_events(history, workload, &count);
     for (uint32_t i = 0; i < history->count; i++) {
@@ -202,7 +207,7 @@ static void write_history(const struct cluster *cluster, const struct history *h
 
 void isolation_write(const struct cluster *cluster, const struct history *history, uint16_t workload,
                      struct text *out) {
-    write_history(cluster, history, workload, false, out);
+    write_history(cluster, history, workload, false, true, out);
 }
 
 /* Describes the first anomaly, and names the others. */
@@ -257,7 +262,7 @@ bool isolation_judge(const struct cluster *cluster, const struct history *histor
     struct text written = {0};
     /* A dirty read may show an attempt that was rolled back. That says nothing about the order of the one that
      * committed. */
-    write_history(cluster, history, workload, level == LEVEL_READ_UNCOMMITTED, &written);
+    write_history(cluster, history, workload, level == LEVEL_READ_UNCOMMITTED, false, &written);
     bool is_judged = written.length > 0 && recorded_read(&recorded, written.bytes, written.length, &error) &&
                      judge(&recorded, &options, judgement, &error);
     if (written.length == 0) {

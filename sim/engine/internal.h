@@ -38,6 +38,7 @@ struct world {
     void *saver_contexts[WORLD_SAVERS];
     uint32_t saver_count;
     struct world_options options;
+    uint64_t mixed_salt; /* hash_mix(options.tie_salt) */
     struct arena state, inputs, streams[WORLD_STREAMS];
     uint32_t stream_count;
     size_t stream_end;  /* end of the part of the range that is not yet assigned to streams, in bytes */

@@ -32,6 +32,7 @@ struct world *world_new(struct world_options options) {
     world->stream_end = record_bytes;
     arena_init_in(&world->inputs, "the inputs of a run", range, state_bytes, inputs_bytes);
     world->options = options;
+    world->mixed_salt = hash_mix(options.tie_salt);
     world->slot_count = 1;
     world->hash = hash_mix(options.seed);
     queue_init(&world->queue, &world->state, options.only_heap);
@@ -193,7 +194,7 @@ static uint64_t tie_place(const struct world *world, uint64_t sequence) {
         return sequence;
     }
     const uint64_t mask = (UINT64_C(1) << QUEUE_SEQUENCE_BITS) - 1;
-    uint64_t x = (sequence ^ hash_mix(world->options.tie_salt)) & mask;
+    uint64_t x = (sequence ^ world->mixed_salt) & mask;
     x = (x * UINT64_C(0x9e3779b97f4a7c15)) & mask;
     x ^= x >> 19;
     x = (x * UINT64_C(0xbf58476d1ce4e5b9)) & mask;
@@ -219,7 +220,7 @@ static uint64_t sequence_at(const struct world *world, uint64_t place) {
     x = (x * inverse_of(UINT64_C(0xbf58476d1ce4e5b9))) & mask;
     x ^= x >> 19 ^ x >> 38;
     x = (x * inverse_of(UINT64_C(0x9e3779b97f4a7c15))) & mask;
-    return (x ^ hash_mix(world->options.tie_salt)) & mask;
+    return (x ^ world->mixed_salt) & mask;
 }
 
 uint64_t world_next_sequence(const struct world *world) {

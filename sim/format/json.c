@@ -479,7 +479,13 @@ void json_set_place(struct json_places *places, cJSON *item, struct json_place p
 }
 
 const cJSON *json_get(const cJSON *object, const char *key) {
-    return cJSON_GetObjectItemCaseSensitive(object, key);
+    const cJSON *child = object != NULL && key != NULL ? object->child : NULL;
+    for (; child != NULL && child->string != NULL; child = child->next) {
+        if (text_is_same(child->string, key)) {
+            return child;
+        }
+    }
+    return NULL;
 }
 
 bool json_read_time(const cJSON *item, int64_t *time) {

@@ -88,6 +88,10 @@ void node_jump_clock(struct node *node, sim_time by) {
 
 /* The true time that it takes the clock to advance by `local_delay`, rounded up. */
 static sim_time true_delay(const struct clock *clock, sim_time local_delay) {
+    if (local_delay < 8 * SIM_SECOND) { /* the usual case needs no slow 128-bit division */
+        const int64_t per_second = 1000000000 + clock->rate_ppb;
+        return (local_delay * 1000000000 + per_second - 1) / per_second;
+    }
     const __int128 rate = (__int128)1000000000 + clock->rate_ppb;
     const __int128 delay = ((__int128)local_delay * 1000000000 + rate - 1) / rate;
     return delay < SIM_NEVER ? (sim_time)delay : SIM_NEVER - 1;

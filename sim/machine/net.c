@@ -164,8 +164,8 @@ static bool is_local(const struct cluster *cluster, const struct packet *packet,
 }
 
 /* Whether the link loses or duplicates its message `number`. */
-static bool happens(const struct cluster *cluster, const struct link *link, enum draw_purpose what, uint64_t number,
-                    double chance) {
+static inline __attribute__((always_inline)) bool happens(const struct cluster *cluster, const struct link *link,
+                                                          enum draw_purpose what, uint64_t number, double chance) {
     if (chance <= 0) {
         return false;
     }

@@ -107,7 +107,7 @@ static bool is_same_line(const struct side *sides) {
 static void find_first(struct side *sides, struct diff *diff) {
     uint64_t number = 0, first_inside = 0;
     struct seen inside[2];
-    bool has_hash = sides[0].scenario->hash == sides[1].scenario->hash;
+    bool has_hash = scenario_hash(sides[0].scenario) == scenario_hash(sides[1].scenario);
     for (;;) {
         bool a = step(&sides[0]), b = step(&sides[1]);
         number++;

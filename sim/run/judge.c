@@ -183,7 +183,8 @@ static void judge_rows(struct run *run, const struct check *first, const struct 
     uint32_t before = run->check_count;
     bool expected;
     for (uint32_t owner = 0; owner < count_owners(run, first); owner++) {
-        struct check_memory memory = {.has_sessions = false};
+        struct check_memory memory; /* too large to be cleared for each row */
+        memory.has_sessions = false;
         for (const struct check *check = first; check < end; check++) {
             judge_owner(run, check, owner, &memory);
         }

@@ -1,5 +1,7 @@
 #include "sim/scenario/common_name.h"
 
+#include "sim/base/text.h"
+
 #include <string.h>
 
 static const struct common_name names[] = {
@@ -41,7 +43,7 @@ static const struct common_name names[] = {
 
 const struct common_name *common_name_of(const char *model, const char *own) {
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        if (strcmp(names[i].model, model) == 0 && strcmp(names[i].own, own) == 0) {
+        if (names[i].own[0] == own[0] && text_is_same(names[i].model, model) && text_is_same(names[i].own, own)) {
             return &names[i];
         }
     }

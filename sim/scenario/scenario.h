@@ -97,7 +97,6 @@ struct scenario {
 
     uint32_t node_count;     /* nodes of all systems */
     uint32_t endpoint_count; /* nodes and clients */
-    uint64_t hash;           /* hash of everything that decides a run (struct scenario_identity), except options.seed */
     /* JSON that runs without other files: "extends", "let" and --set are applied, and traces are included. The
      * challenge is left out. */
     const char *resolved;
@@ -123,6 +122,7 @@ struct scenario_options {
     sim_time change_at;
     bool has_seed; /* replaces the file's seed */
     uint64_t seed;
+    bool is_draft; /* the caller only looks at the settings: the scenario gets no `resolved` and no `warnings` */
 };
 
 /* Reads the file `path`. On any error, returns NULL and adds messages to `errors`. Each message has the form
@@ -133,6 +133,13 @@ struct scenario *scenario_read(const char *path, const struct scenario_options *
 /* Like scenario_read, but from memory; `path` is used in messages, and its folder for "extends". */
 struct scenario *scenario_parse(const char *text, size_t length, const char *path,
                                 const struct scenario_options *options, struct text *errors);
+
+/* The same for a tree that a search has built or changed, without messages. */
+struct cJSON;
+struct scenario *scenario_of_tree(const struct cJSON *root, const char *path, const struct scenario_options *options);
+
+/* A hash of everything that decides a run (struct scenario_identity), except options.seed. */
+uint64_t scenario_hash(const struct scenario *scenario);
 void scenario_free(struct scenario *scenario);
 
 bool scenario_has_programs(const struct scenario *scenario); /* whether some nodes run a user's program */

@@ -1,6 +1,7 @@
 #include "sim/scenario/source.h"
 
 #include "sim/format/file.h"
+#include "sim/format/json_rewrite.h"
 #include "sim/scenario/read/alias.h"
 #include "sim/scenario/read/field.h"
 
@@ -132,12 +133,8 @@ static cJSON *load_base(struct source *source, const cJSON *extends, const struc
     return load(source, text, length, &next);
 }
 
-static cJSON *load(struct source *source, const char *text, size_t length, const struct chain *chain) {
-    uint32_t file = problems_add_file(&source->problems, chain->name, false);
-    cJSON *tree = json_parse(text, length, file, &source->places, &source->problems);
-    if (tree == NULL) {
-        return NULL;
-    }
+/* Takes over the tree of a file, and merges it into the file that it extends. */
+static cJSON *complete(struct source *source, cJSON *tree, uint32_t file, const struct chain *chain) {
     if (!cJSON_IsObject(tree)) {
         struct json_place place = json_place_of(&source->places, tree);
         char shown[80];
@@ -158,6 +155,29 @@ static cJSON *load(struct source *source, const char *text, size_t length, const
         return base;
     }
     return tree;
+}
+
+static cJSON *load(struct source *source, const char *text, size_t length, const struct chain *chain) {
+    uint32_t file = problems_add_file(&source->problems, chain->name, false);
+    cJSON *tree = json_parse(text, length, file, &source->places, &source->problems);
+    return tree != NULL ? complete(source, tree, file, chain) : NULL;
+}
+
+static void forget_places(cJSON *item) {
+    item->valueint = JSON_NO_PLACE;
+    for (cJSON *child = item->child; child != NULL; child = child->next) {
+        forget_places(child);
+    }
+}
+
+bool source_load_tree(struct source *source, const char *path, const cJSON *root) {
+    cJSON *tree = cJSON_Duplicate(root, true);
+    if (tree != NULL) {
+        forget_places(tree);
+        const uint32_t file = problems_add_file(&source->problems, path, false);
+        source->tree = complete(source, tree, file, &(struct chain){NULL, path, path, 1});
+    }
+    return source->tree != NULL;
 }
 
 bool source_load(struct source *source, const char *path, const char *text, size_t length) {

@@ -1,7 +1,6 @@
 #include "sim/scenario/variant.h"
 
 #include "sim/base/memory.h"
-#include "sim/format/json.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -24,13 +23,4 @@ struct scenario *scenario_variant(const struct scenario *original, const struct 
     text_free(&errors);
     free((void *)all);
     return variant;
-}
-
-struct scenario *scenario_of_tree(const cJSON *root, const char *path, const struct scenario_options *options) {
-    struct text text = {0}, errors = {0};
-    json_print(root, &text);
-    struct scenario *scenario = scenario_parse(text.bytes, text.length, path, options, &errors);
-    text_free(&text);
-    text_free(&errors);
-    return scenario;
 }

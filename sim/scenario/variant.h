@@ -4,14 +4,9 @@
 
 #include "sim/scenario/scenario.h"
 
-#include <cjson/cJSON.h>
-
 /* `sets` are "path=value" each. The variant has the original's seed, must meet the same expectations, and has no
  * guesses. NULL: it is not valid. Free with scenario_free. */
 struct scenario *scenario_variant(const struct scenario *original, const struct model_list *models,
                                   const char *const *sets, uint32_t count);
-
-/* Reads a tree that a search has changed. NULL: it is not valid. `path` and `options` are as for scenario_parse. */
-struct scenario *scenario_of_tree(const cJSON *root, const char *path, const struct scenario_options *options);
 
 #endif

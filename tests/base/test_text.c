@@ -281,11 +281,30 @@ START_TEST(plain_formats_print_as_printf_does) {
 }
 END_TEST
 
+START_TEST(several_conversions_print_as_printf_does) {
+    static const long long numbers[] = {0, 9, 10, -1, -10, 4294967295, INT32_MIN, INT64_MIN, INT64_MAX};
+    for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++) {
+        const long long n = numbers[i];
+        char expected[256];
+        struct text text = {0};
+        snprintf(expected, sizeof expected, "%s=%d, %u %ld%lu %lld %llu|%s %u %5d%%", "key", (int)n, (unsigned)n,
+                 (long)n, (unsigned long)n, n, (unsigned long long)n, "", (unsigned)n, (int)n);
+        text_add(&text, "%s=%d, %u %ld%lu %lld %llu|", "key", (int)n, (unsigned)n, (long)n, (unsigned long)n, n,
+                 (unsigned long long)n);
+        text_add(&text, "%s %u %5d%%", "", (unsigned)n, (int)n); /* it begins like a plain format */
+        ck_assert_str_eq(text.bytes, expected);
+        ck_assert_uint_eq(text.length, strlen(expected));
+        text_free(&text);
+    }
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("text");
     TCase *tests = tcase_create("text");
     tcase_set_timeout(tests, 60);
     tcase_add_test(tests, plain_formats_print_as_printf_does);
+    tcase_add_test(tests, several_conversions_print_as_printf_does);
     tcase_add_test(tests, a_text_grows);
     tcase_add_test(tests, adding_nothing_makes_it_an_empty_string);
     tcase_add_test(tests, a_text_of_exactly_its_capacity_keeps_its_end);

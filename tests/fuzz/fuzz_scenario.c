@@ -23,7 +23,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     if (scenario != NULL) { /* a resolved scenario must be readable again, with the same result */
         struct scenario *again =
             scenario_parse(scenario->resolved, strlen(scenario->resolved), "again.json", &options, &errors);
-        if (again == NULL || again->hash != scenario->hash) {
+        if (again == NULL || scenario_hash(again) != scenario_hash(scenario)) {
             fprintf(stderr, "the resolved text reads otherwise: %s\n", errors.bytes == NULL ? "" : errors.bytes);
             abort();
         }

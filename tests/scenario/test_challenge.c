@@ -153,7 +153,7 @@ START_TEST(challenge_changes_neither_hash_nor_resolved_text) {
                     *without = read(PLAIN(""), NULL, 0);
     ck_assert_msg(with != NULL && without != NULL, "%s", errors.bytes);
     ck_assert_ptr_null(without->challenge);
-    ck_assert_uint_eq(with->hash, without->hash);
+    ck_assert_uint_eq(scenario_hash(with), scenario_hash(without));
     ck_assert_str_eq(with->resolved, without->resolved);
     scenario_free(with);
     scenario_free(without);

@@ -113,7 +113,7 @@ START_TEST(both_names_of_a_key_are_one_key) {
     ck_assert_int_eq(set->chance.from, 2 * SIM_SECOND);
     ck_assert_uint_eq(set->chance.seed, 7);
     ck_assert_str_eq(set->resolved, merged->resolved);
-    ck_assert_uint_eq(set->hash, merged->hash);
+    ck_assert_uint_eq(scenario_hash(set), scenario_hash(merged));
     scenario_free(set);
     scenario_free(merged);
 }
@@ -384,7 +384,7 @@ START_TEST(the_seed_of_the_command_line_wins_and_leaves_the_hash) {
     struct scenario_options options = {.models = &fake_models, .has_seed = true, .seed = 77};
     struct scenario *second = scenario_read(path_of("base.json"), &options, &errors);
     ck_assert_uint_eq(second->seed, 77);
-    ck_assert_uint_eq(first->hash, second->hash);
+    ck_assert_uint_eq(scenario_hash(first), scenario_hash(second));
     scenario_free(first);
     scenario_free(second);
 }

@@ -355,7 +355,7 @@ START_TEST(the_resolved_text_runs_by_itself_and_reads_the_same) {
     ck_assert_ptr_nonnull(strstr(scenario->resolved, "\"vary\""));
     struct scenario *again = parse(scenario->resolved);
     ck_assert_str_eq(again->resolved, scenario->resolved);
-    ck_assert_uint_eq(again->hash, scenario->hash);
+    ck_assert_uint_eq(scenario_hash(again), scenario_hash(scenario));
     scenario_free(again);
 }
 END_TEST

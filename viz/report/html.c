@@ -368,7 +368,7 @@ static void add_origin(const struct report *report) {
     char hashes[80];
     page_section(report->out, "origin", "Provenance");
     snprintf(hashes, sizeof hashes, "trace %016llx, scenario %016llx", (unsigned long long)report->run->trace_hash,
-             (unsigned long long)report->run->scenario->hash);
+             (unsigned long long)scenario_hash(report->run->scenario));
     page_origin(report->out, &report->source->origin, hashes);
     if (resolved != NULL) {
         text_add(report->out, "<details><summary>The scenario of this run</summary>\n");

@@ -58,7 +58,8 @@ static bool is_space(const struct reader *reader, char c) {
 }
 
 static bool is_delimiter(char c) {
-    return c == '\0' || strchr(" \t\r\n\f\v,()[]{}\";", c) != NULL;
+    return c == '\0' || c == ' ' || (c >= '\t' && c <= '\r') || c == ',' || c == '(' || c == ')' || c == '[' ||
+           c == ']' || c == '{' || c == '}' || c == '"' || c == ';';
 }
 
 static void skip_space(struct reader *reader) {
@@ -241,7 +242,22 @@ static bool finish_fraction(struct reader *reader, struct datum datum, const cha
     return true;
 }
 
+/* Whether the token is a whole number as values_add_integer would write it, and too short to overflow. */
+static bool is_plain_integer(const char *token, size_t length) {
+    enum { MOST_DIGITS = 18 };
+    for (size_t i = 0; i < length; i++) {
+        if (token[i] < '0' || token[i] > '9') {
+            return false;
+        }
+    }
+    return length <= MOST_DIGITS && (token[0] != '0' || length == 1);
+}
+
 static bool finish_number(struct reader *reader, struct datum datum, const char *token, size_t length) {
+    if (is_plain_integer(token, length)) {
+        finish_scalar(reader, datum, VALUE_KIND_INTEGER, token, length);
+        return true;
+    }
     char digits[32];
     size_t used = token[length - 1] == 'N' ? length - 1 : length; /* 5N is 5 with arbitrary precision */
     if (used < sizeof digits) {

@@ -2,6 +2,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -95,9 +96,8 @@ value_id values_add(struct values *values, enum value_kind kind, const char *tex
 }
 
 value_id values_add_integer(struct values *values, int64_t integer) {
-    char text[24];
-    int length = snprintf(text, sizeof text, "%" PRId64, integer);
-    return values_add(values, VALUE_KIND_INTEGER, text, (size_t)length);
+    char text[TEXT_INTEGER_BYTES];
+    return values_add(values, VALUE_KIND_INTEGER, text, text_write_signed(text, integer));
 }
 
 const char *values_text(const struct values *values, value_id value) {

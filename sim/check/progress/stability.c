@@ -1,6 +1,10 @@
 #include "sim/check/progress/stability.h"
 
+#include "sim/base/memory.h"
+#include "sim/base/sort.h"
+
 #include <stdio.h>
+#include <stdlib.h>
 
 /* ---- The faults at one moment ---- */
 
@@ -45,15 +49,22 @@ static bool is_quiet(const struct cluster *cluster, const struct system_config *
     return 2 * ill < system->nodes;
 }
 
-/* The time at which the next fault begins or ends, or `end` if that comes first. */
-static sim_time next_change(const struct cluster *cluster, sim_time after, sim_time end) {
-    sim_time next = end;
+/* The times before `end` at which a fault begins or ends, ascending, and then `end`. free() the result. */
+static sim_time *list_changes(const struct cluster *cluster, sim_time end) {
+    sim_time *changes = memory_new(2 * (size_t)cluster_occurrence_count(cluster) + 1, sizeof *changes);
+    size_t count = 0;
     for (uint32_t i = 0; i < cluster_occurrence_count(cluster); i++) {
         const struct fault_occurrence *occurrence = cluster_occurrence(cluster, i);
-        next = occurrence->start > after && occurrence->start < next ? occurrence->start : next;
-        next = occurrence->end > after && occurrence->end < next ? occurrence->end : next;
+        if (occurrence->start < end) {
+            changes[count++] = occurrence->start;
+        }
+        if (occurrence->end < end) {
+            changes[count++] = occurrence->end;
+        }
     }
-    return next;
+    sort_integers(changes, count);
+    changes[count] = end;
+    return changes;
 }
 
 /* ---- The verdict ---- */
@@ -84,12 +95,13 @@ struct check_result stability_check(const struct cluster *cluster, uint32_t syst
                                     uint32_t count) {
     struct check_result result = {.verdict = VERDICT_HOLDS, .at = -1};
     sim_time now = world_now(cluster_world(cluster));
-    for (sim_time from = 0, until; from < now; from = until) {
-        until = next_change(cluster, from, now);
-        if (until - from > STABILITY_SETTLES && is_quiet(cluster, cluster_system(cluster, system), from)) {
-            judge_stretch(cluster, elections, count, from, until, &result);
+    sim_time *changes = list_changes(cluster, now), from = 0;
+    for (const sim_time *until = changes; from < now; from = *until++) {
+        if (*until - from > STABILITY_SETTLES && is_quiet(cluster, cluster_system(cluster, system), from)) {
+            judge_stretch(cluster, elections, count, from, *until, &result);
         }
     }
+    free(changes);
     if (result.looked_at == 0) {
         result.verdict = VERDICT_INCONCLUSIVE;
         snprintf(result.detail, sizeof result.detail, "something changed at least every 2 s");

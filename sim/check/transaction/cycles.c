@@ -192,6 +192,19 @@ static uint32_t find_starts(const struct finder *finder, struct start *starts) {
     return count;
 }
 
+bool graph_has_cycle(const struct graph *graph, struct walk walk) {
+    struct finder finder = {.graph = graph, .walk = walk};
+    finder.place_count = graph->node_count * (is_doubled(&finder) ? 2 : 1);
+    finder.component = memory_new(finder.place_count, sizeof *finder.component);
+    find_components(&finder);
+    uint32_t place = 0;
+    while (place < finder.place_count && finder.component[place] == UINT32_MAX) {
+        place++;
+    }
+    free(finder.component);
+    return place < finder.place_count;
+}
+
 void graph_find_cycles(const struct graph *graph, struct walk walk,
                        void (*found)(void *context, const struct cycle *cycle), void *context) {
     struct finder finder = {.graph = graph, .walk = walk};

@@ -74,6 +74,9 @@ struct cycle {
 void graph_find_cycles(const struct graph *graph, struct walk walk,
                        void (*found)(void *context, const struct cycle *cycle), void *context);
 
+/* Whether the edges that the walk may use close any cycle. This is faster than graph_find_cycles. */
+bool graph_has_cycle(const struct graph *graph, struct walk walk);
+
 /* Finds the strongly connected components of `count` nodes with edges from[i] to to[i]. component[n] is the component's
  * number; UINT32_MAX for a component of one node without an edge to itself. */
 void graph_components(uint32_t count, const uint32_t *from, const uint32_t *to, uint32_t edge_count,

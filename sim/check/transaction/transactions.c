@@ -223,6 +223,10 @@ static void search_shape(struct search *search, enum shape wanted, struct walk w
 static void search_shapes(struct search *search, enum isolation isolation, uint8_t orders, uint8_t most_tier) {
     uint8_t flow = EDGE_WW | EDGE_WR | orders, all = flow | EDGE_RW;
     memcpy(search->was_found, search->is_found, sizeof search->was_found);
+    if (isolation >= ISOLATION_SNAPSHOT &&
+        !graph_has_cycle(&search->history->graph, (struct walk){all, EDGE_RW, most_tier, WALK_ANY, WALK_ALL_READS})) {
+        return; /* every shape is such a cycle */
+    }
     search_shape(search, SHAPE_G0, (struct walk){EDGE_WW | orders, EDGE_WW, most_tier, WALK_ANY, WALK_ALL_READS});
     if (isolation >= ISOLATION_COMMITTED) {
         search_shape(search, SHAPE_G1C, (struct walk){flow, EDGE_WR, most_tier, WALK_ANY, WALK_ALL_READS});

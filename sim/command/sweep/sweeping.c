@@ -244,7 +244,7 @@ static bool claim(const struct sweeping *sweeping, struct text *error) {
     const struct scenario *scenario = sweeping->scenario;
     struct text sets = {0}, vary = {0}, measures = {0};
     char hash[32];
-    snprintf(hash, sizeof hash, "%016" PRIx64, scenario->hash);
+    snprintf(hash, sizeof hash, "%016" PRIx64, scenario_hash(scenario));
     write_sets(&sets, &sweeping->options);
     grid_write(&sweeping->grid, &vary);
     write_measures(&measures, &sweeping->options);

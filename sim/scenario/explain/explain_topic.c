@@ -16,7 +16,7 @@ enum { PLURALS = sizeof plurals / sizeof plurals[0], MOST_REFERENCES = 32 };
 
 static const char *singular(const char *name) {
     for (size_t i = 0; i < PLURALS; i++) {
-        if (strcmp(plurals[i][0], name) == 0) {
+        if (text_is_same(plurals[i][0], name)) {
             return plurals[i][1];
         }
     }
@@ -28,7 +28,7 @@ static const struct object_type *type_called(const char *name) {
         return &scenario_type;
     }
     for (size_t i = 0; scenario_object_types[i] != NULL; i++) {
-        if (strcmp(scenario_object_types[i]->name, name) == 0) {
+        if (text_is_same(scenario_object_types[i]->name, name)) {
             return scenario_object_types[i];
         }
     }

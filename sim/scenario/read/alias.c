@@ -18,7 +18,7 @@ static struct part part_below(const struct field *field) {
 }
 
 static bool is_name(const char *name, const char *key, size_t length) {
-    return name != NULL && strlen(name) == length && strncmp(name, key, length) == 0;
+    return name != NULL && name[0] == key[0] && strlen(name) == length && strncmp(name, key, length) == 0;
 }
 
 /* The field that has this name or alias; NULL if there is none. */
@@ -59,7 +59,9 @@ static void replace_below(struct source *source, struct part part, cJSON *item) 
         if (is_several) {
             replace_below(source, (struct part){part.type, false}, child);
         } else if (field != NULL) {
-            replace_below(source, part_below(field), child);
+            if (child->child != NULL) {
+                replace_below(source, part_below(field), child);
+            }
             rename_key(source, item, child, field->name);
         }
     }

@@ -71,7 +71,7 @@ void read_common_names(struct reader *reader, const struct model *model, cJSON *
     for (const struct parameter *parameter = model->parameters; parameter != NULL && parameter->name != NULL;
          parameter++) {
         const struct common_name *common = common_name_of(model->name, parameter->name);
-        cJSON *own = cJSON_GetObjectItemCaseSensitive(params, parameter->name);
+        cJSON *own = common != NULL ? cJSON_GetObjectItemCaseSensitive(params, parameter->name) : NULL;
         cJSON *other = common != NULL ? cJSON_GetObjectItemCaseSensitive(params, common->name) : NULL;
         if (own == NULL || other == NULL || own == other) {
             continue;

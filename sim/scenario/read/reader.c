@@ -24,8 +24,8 @@ size_t reader_enter(struct reader *reader, const char *key) {
 }
 
 size_t reader_enter_element(struct reader *reader, uint32_t index) {
-    char key[16];
-    snprintf(key, sizeof key, "%u", index);
+    char key[TEXT_INTEGER_BYTES];
+    text_write_unsigned(key, index);
     return reader_enter(reader, key);
 }
 
@@ -155,7 +155,7 @@ static size_t count_names(const struct object_type *type) {
 static bool is_field(const struct object_type *type, const char *name) {
     for (; type != NULL; type = type->also) {
         for (const struct field *field = type->fields; field->name != NULL; field++) {
-            if (strcmp(field->name, name) == 0) {
+            if (text_is_same(field->name, name)) {
                 return true;
             }
         }

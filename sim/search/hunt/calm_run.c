@@ -4,7 +4,6 @@
 #include "sim/machine/application.h"
 #include "sim/machine/outside.h"
 #include "sim/scenario/real_server.h"
-#include "sim/scenario/variant.h"
 #include "sim/search/trial/trial.h"
 
 #include <string.h>

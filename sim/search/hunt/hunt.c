@@ -18,7 +18,7 @@
 #include <string.h>
 
 /* Seeds per process: starting a process costs as much as several short runs. */
-enum { SHORT_BATCH = 16, LONG_BATCH = 64 };
+enum { SHORT_BATCH = 16, LONG_BATCH = 256 };
 
 struct seed_report {
     uint64_t seed;

@@ -197,8 +197,9 @@ static void make_from_model(struct swarm *swarm) {
     swarm_draw_workload(swarm);
 }
 
-/* Reads the scenario as drawn so far, with the parameters of the user and of the boundary. */
-static struct scenario *read_drawn(const struct swarm *swarm, struct text *errors) {
+/* Reads the scenario as drawn so far, with the parameters of the user and of the boundary. Only the last attempt gets
+ * messages, because these need a text to point into. */
+static struct scenario *read_drawn(const struct swarm *swarm, bool is_draft, struct text *errors) {
     const struct swarm_options *options = swarm->options;
     struct text text = {0}, sets[64] = {{0}};
     const char *settings[64], *setting;
@@ -220,11 +221,15 @@ static struct scenario *read_drawn(const struct swarm *swarm, struct text *error
     if (options->model == NULL) {
         guesses_keep_unchanged(swarm->root, options->scenario);
     }
-    json_print(swarm->root, &text);
-    text_add(&text, "\n");
-    struct scenario_options reading = {.models = options->models, .sets = settings, .set_count = count};
+    const struct scenario_options reading = {
+        .models = options->models, .sets = settings, .set_count = count, .is_draft = is_draft};
     const char *path = options->scenario_path != NULL ? options->scenario_path : "drawn.json";
-    struct scenario *scenario = scenario_parse(text.bytes, text.length, path, &reading, errors);
+    struct scenario *scenario = scenario_of_tree(swarm->root, path, &reading);
+    if (scenario == NULL && swarm->attempt + 1 == SWARM_MOST_ATTEMPTS) {
+        json_print(swarm->root, &text);
+        text_add(&text, "\n");
+        scenario = scenario_parse(text.bytes, text.length, path, &reading, errors);
+    }
     text_free(&text);
     for (uint32_t i = 0; i < count; i++) {
         text_free(&sets[i]);
@@ -277,14 +282,14 @@ static struct scenario *attempt(struct swarm *swarm, struct text *errors) {
     } else {
         swarm_take_scenario(swarm, given);
     }
-    struct scenario *draft = read_drawn(swarm, errors), *scenario = NULL;
+    struct scenario *draft = read_drawn(swarm, true, errors), *scenario = NULL;
     bool is_refitted =
         draft != NULL && options->model != NULL && (swarm_fit_value(swarm, draft) || swarm_fit_claim(swarm, draft));
     if (draft != NULL && !is_refitted && swarm_is_at_edge(swarm, draft) && swarm_has_claim(swarm, draft)) {
         swarm_add_seed(swarm);
         draw_fault_schedule(swarm, draft);
         swarm_add_expectations(swarm, draft, given);
-        scenario = read_drawn(swarm, errors);
+        scenario = read_drawn(swarm, false, errors);
     }
     scenario_free(draft);
     cJSON_Delete(given);

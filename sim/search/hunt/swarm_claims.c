@@ -12,20 +12,39 @@
 /* ---- Allowed faults, and expectations ---- */
 
 static bool is_word(const char *name, const char *word, size_t length) {
-    return name != NULL && name[0] == word[0] && strncmp(name, word, length) == 0 && name[length] == '\0';
+    return name[0] == word[0] && strncmp(name, word, length) == 0 && name[length] == '\0';
+}
+
+/* The kind with this name; FAULT_KIND_COUNT if there is none. The search begins at `first`, and wraps around. */
+static uint32_t find_kind(const char *word, size_t length, uint32_t first) {
+    for (uint32_t i = first; i < first + FAULT_KIND_COUNT; i++) {
+        const uint32_t kind = i < FAULT_KIND_COUNT ? i : i - FAULT_KIND_COUNT;
+        if (is_word(fault_kinds[kind].name, word, length)) {
+            return kind;
+        }
+    }
+    return FAULT_KIND_COUNT;
 }
 
 /* The hunted fault kinds in a list of names, as bits; UINT32_MAX means no limit. Each seed reads hundreds of such
- * lists, so this goes through the list only once. */
+ * lists. Most are in the order of the table, so each name is found soon after the previous one. */
 static uint32_t kinds_of(const char *names, bool with_milder) {
-    uint32_t kinds = strcmp(names, "*") == 0 ? UINT32_MAX : 0;
+    if (strcmp(names, "*") == 0) {
+        return UINT32_MAX;
+    }
+    uint64_t named = 0;
+    uint32_t kinds = 0, last = 0;
     const char *word;
     size_t length;
     while ((word = swarm_next_setting(&names, &length)) != NULL) {
-        for (uint32_t kind = 0; kind < FAULT_KIND_COUNT; kind++) {
-            const struct fault_description *row = &fault_kinds[kind];
-            bool is_it = is_word(row->name, word, length) || (with_milder && is_word(row->milder_than, word, length));
-            kinds |= is_it && !row->is_never_hunted ? 1u << kind : 0;
+        last = find_kind(word, length, last);
+        named |= UINT64_C(1) << last;
+    }
+    for (uint32_t kind = 0; kind < FAULT_KIND_COUNT; kind++) {
+        const char *harder = with_milder ? fault_kinds[kind].milder_than : NULL;
+        const uint32_t covering = harder != NULL ? find_kind(harder, strlen(harder), 0) : kind;
+        if (((named >> kind | named >> covering) & 1) != 0 && !fault_kinds[kind].is_never_hunted) {
+            kinds |= 1u << kind;
         }
     }
     return kinds;
@@ -83,8 +102,10 @@ static bool is_claimed(const struct swarm *swarm, const struct scenario *draft, 
         return false;
     }
     struct draw draw = swarm_topic(swarm, claim->faults);
-    bool is_narrow = (faults_of_claims(draft, system) & ~borne) != 0;
-    return !is_narrow || claim == swarm->wanted || swarm_chance(&draw, 0.5);
+    if (claim == swarm->wanted || swarm_chance(&draw, 0.5)) {
+        return true;
+    }
+    return (faults_of_claims(draft, system) & ~borne) == 0;
 }
 
 /* Faults that can hit any machine. */
@@ -121,7 +142,7 @@ static const struct parameter *find_drift_bound(const struct model *model) {
 static bool system_claims(const struct swarm *swarm, const struct scenario *draft, uint32_t system, const char *check) {
     for (const struct claim *claim = draft->systems[system].model->claims; claim != NULL && claim->check != NULL;
          claim++) {
-        if (strcmp(claim->check, check) == 0 && is_claimed(swarm, draft, system, claim)) {
+        if (text_is_same(claim->check, check) && is_claimed(swarm, draft, system, claim)) {
             return true;
         }
     }

@@ -289,8 +289,9 @@ static bool may_be_alone(const struct swarm *swarm, const struct model *model) {
     struct text text = {0}, errors = {0};
     text_add(&text, "{\"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"s\": {\"model\": \"%s\", \"nodes\": 1}}}",
              model->name);
-    struct scenario *alone = scenario_parse(text.bytes, text.length, "alone.json",
-                                            &(struct scenario_options){.models = swarm->options->models}, &errors);
+    struct scenario *alone =
+        scenario_parse(text.bytes, text.length, "alone.json",
+                       &(struct scenario_options){.models = swarm->options->models, .is_draft = true}, &errors);
     bool is_valid = alone != NULL;
     scenario_free(alone);
     text_free(&text);

@@ -9,7 +9,6 @@
 #include "sim/scenario/figure.h"
 #include "sim/scenario/guess.h"
 #include "sim/scenario/real_server.h"
-#include "sim/scenario/variant.h"
 #include "sim/search/shrink/shrink_internal.h"
 #include "sim/search/trial/claimed.h"
 #include "sim/search/trial/pin_faults.h"

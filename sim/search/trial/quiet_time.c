@@ -3,7 +3,6 @@
 #include "sim/check/checks.h"
 #include "sim/check/progress/progress.h"
 #include "sim/format/json.h"
-#include "sim/scenario/variant.h"
 
 #include <assert.h>
 #include <string.h>

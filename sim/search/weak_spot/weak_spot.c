@@ -5,7 +5,6 @@
 #include "sim/format/json.h"
 #include "sim/run/words/course.h"
 #include "sim/run/words/goals.h"
-#include "sim/scenario/variant.h"
 #include "sim/search/hunt/swarm.h"
 #include "sim/search/shrink/shrink.h"
 #include "sim/search/trial/pin_faults.h"

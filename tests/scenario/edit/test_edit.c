@@ -228,7 +228,7 @@ START_TEST(a_file_overrides_its_base_and_loses_its_answer) {
     cJSON_AddItemToObject(edit, "sets", cJSON_CreateStringArray(sets, 5));
     ck_assert_msg(drawing_try(&drawing, edit), "%s", drawing_words(&drawing));
     struct scenario *baked = drawing_read(&drawing, NULL, 0);
-    ck_assert_uint_eq(baked->hash, expected->hash);
+    ck_assert_uint_eq(scenario_hash(baked), scenario_hash(expected));
     ck_assert_ptr_null(baked->answer);
     EXPECT_TEXT("\"extends\": \"healthy.json\"");
     EXPECT_TEXT("\"systems\": {\"store\": {\"nodes\": 3}}");
