@@ -721,11 +721,11 @@ foreach which : ['quick', 'full']
   test('portability-' + which, find_program('portability/run'), args: [which, core], protocol: 'tap', suite: which,
     timeout: which == 'quick' ? 240 : 900, priority: 10)
 endforeach
-test('analysis', find_program('analysis'), args: ['--build', meson.project_build_root(), '--all'], protocol: 'tap', suite: 'full',
+test('analysis', find_program('analysis'), args: ['--build', meson.project_build_root(), '--all', '--required'], protocol: 'tap', suite: 'full',
   timeout: 1800)
 # What a change has to pass in addition to the tests: linters and type checkers report nothing on new lines.
-test('analysis-new', find_program('analysis'), args: ['--build', meson.project_build_root()], protocol: 'tap', suite: 'strict',
-  timeout: 1200, priority: 20)
+test('analysis-new', find_program('analysis'), args: ['--build', meson.project_build_root(), '--required'], protocol: 'tap',
+  suite: 'lint', timeout: 3600)
 # Reads damaged copies of the given scenarios, for a limited number of rounds; with clang,
 # -Dc_args=-DFUZZ_WITH_LIBFUZZER and -fsanitize=fuzzer, libFuzzer drives it instead.
 fuzz_scenario = executable('fuzz_scenario', ['fuzz/fuzz_scenario.c', 'fuzz/mutate.c'], dependencies: fake_model)

@@ -86,8 +86,6 @@ DESIGNS = {
     "ratelimit": {"workload": {"kind": "requests"} | keys(1)},
     "rpc": {"system": {"nodes": 4, "uses": {"store": "db"}}, "others": {"db": RAFT}, "workload": keys(5) | {"route": "sticky", "clients": 3}},
     "saga": {"system": {"uses": {"stock": "stock", "payment": "bank"}}, "others": {"stock": RAFT, "bank": RAFT}, "workload": ORDERS},
-    "service": {"system": {"consumes": {"jobs.all": [{"compute": "30ms"}]}}, "faults": [], "workload": {"kind": "api", "target": "api"},
-                "others": {"api": {"model": "service", "endpoints": {"put": [{"publish": "jobs.all"}]}}, "jobs": QUEUE}},
     "shards": {"system": {"uses": {"a": "a", "b": "b", "c": "c"}}, "others": {"a": RAFT, "b": RAFT, "c": RAFT},
                "params": {"slots": 12}, "workload": keys(20)},
     "service": {"system": {"endpoints": {"go": [{"publish": "kafka.jobs"}]}, "consumes": {"kafka.jobs": [{"compute": "30ms"}]}},
