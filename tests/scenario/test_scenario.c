@@ -380,7 +380,7 @@ START_TEST(notes_are_not_in_the_hash_of_a_run) {
         struct scenario *small = parse(cases[i].text);
         struct scenario_identity identity = scenario_identity_of_text(small->resolved);
         first = i == 0 ? identity : first;
-        ck_assert_uint_eq(identity.run, small->hash);
+        ck_assert_uint_eq(identity.run, scenario_hash(small));
         ck_assert_int_eq(identity.run == first.run, cases[i].is_same_run);
         ck_assert_int_eq(identity.expectations == first.expectations, cases[i].has_same_expectations);
         scenario_free(small);
