@@ -225,6 +225,9 @@ struct check_result invariants_result(const struct invariants *invariants, enum 
     if (kind == INVARIANT_ELECTION_SAFETY && invariants->leader_of.count + invariants->leader_of.listed_count == 0) {
         result.looked_at = 0; /* no node has ever led */
     }
+    if (kind == INVARIANT_PROMISES_KEPT && result.verdict != VERDICT_VIOLATED && !promises_were_counted(invariants)) {
+        result.looked_at = 0;
+    }
     return result;
 }
 

@@ -93,6 +93,16 @@ void judge_promises_kept(struct invariants *invariants, const struct probe *prob
     }
 }
 
+bool promises_were_counted(const struct invariants *invariants) {
+    for (uint32_t i = 0; i < invariants->promise_count; i++) {
+        const struct promise *counted = &invariants->promises[i].counted;
+        if (counted->ballot != 0 || counted->vote != NODE_NONE) {
+            return true;
+        }
+    }
+    return false;
+}
+
 uint64_t promises_digest(const struct invariants *invariants) {
     uint64_t sum = 0;
     for (uint32_t i = 0; i < invariants->promise_count; i++) {

@@ -160,6 +160,7 @@ void judge_validity(struct invariants *invariants, const struct probe *probe);
 void judge_mutual_exclusion(struct invariants *invariants, const struct probe *probe); /* invariant_work.c */
 void end_all_work(struct invariants *invariants, node_id node);                        /* call it when a node crashes */
 void judge_promises_kept(struct invariants *invariants, const struct probe *probe);    /* invariant_promise.c */
-uint64_t promises_digest(const struct invariants *invariants); /* 0 if no node has published a promise */
+bool promises_were_counted(const struct invariants *invariants); /* otherwise, none could go back */
+uint64_t promises_digest(const struct invariants *invariants);   /* 0 if no node has published a promise */
 
 #endif
