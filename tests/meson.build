@@ -666,8 +666,12 @@ foreach which : ['quick', 'full']
     protocol: 'tap', suite: which, timeout: which == 'quick' ? 300 : 7200)
 endforeach
 
-test('viz-web-page', find_program('viz/web/page'), args: [spacelike, meson.project_build_root()],
-  protocol: 'tap', suite: 'strict', timeout: 1200, priority: 10)
+# In three tests, because all parts together take nearly as long as a test may.
+foreach name, parts : {'': ['question', 'workbench', 'walk'], '-drawing': ['layout', 'checkout', 'wander'],
+                       '-site': ['practice', 'program', 'report', 'site']}
+  test('viz-web-page' + name, find_program('viz/web/page'), args: [spacelike, meson.project_build_root(), parts],
+    protocol: 'tap', suite: 'strict', timeout: 1200, priority: 10)
+endforeach
 
 foreach part : ['templates=0-99', 'wander=3-52', 'wander=53-102', 'wander=103-152', 'wander=153-202']
   test('viz-web-page-' + part.replace('=', '-'), find_program('viz/web/page'),

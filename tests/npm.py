@@ -1,5 +1,6 @@
 """Packages from npm's registry for tests, in a folder of the build."""
 
+import fcntl
 import subprocess
 from collections.abc import Callable
 from pathlib import Path
@@ -21,12 +22,14 @@ def package(folder: Path, wanted: str) -> tuple[Path | None, str]:
     name = wanted.rsplit("@", 1)[0]
     folder = folder / name  # a separate folder, because npm removes packages that it was not asked for
     found = folder / "node_modules" / name
-    if not found.is_dir():
-        folder.mkdir(parents=True, exist_ok=True)
-        done = subprocess.run(["npm", "install", "--no-save", "--no-audit", "--no-fund", "--prefix", str(folder), wanted],
-                              check=False, capture_output=True, text=True, cwd=folder, timeout=300)
-        if done.returncode != 0:
-            return None, done.stderr
+    folder.mkdir(parents=True, exist_ok=True)
+    with (folder / "lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)  # another test may be installing it
+        if not found.is_dir():
+            done = subprocess.run(["npm", "install", "--no-save", "--no-audit", "--no-fund", "--prefix", str(folder), wanted],
+                                  check=False, capture_output=True, text=True, cwd=folder, timeout=300)
+            if done.returncode != 0:
+                return None, done.stderr
     return found, ""
 
 

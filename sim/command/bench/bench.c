@@ -153,7 +153,7 @@ const struct command command_bench = {
              "                   and checks\n"
              "  URL shortener    results/speed/url-shortener.jsonc at 100,000 requests per\n"
              "                   second, and with fewer nodes at 1000\n"
-             "  hunt             the first 200 seeds of `hunt` for raft, paxos, quorum and feed\n"
+             "  hunt             200 seeds of `hunt` each, for raft, paxos, quorum and feed\n"
              "  snapshot         the state of five nodes of Raft after 12.5 s at 500\n"
              "                   operations per second: its size, and the times to save and\n"
              "                   restore it. Saving is also timed when an earlier snapshot\n"

@@ -57,10 +57,14 @@ const slow = await trace(page, three);
 expect('it answers the question again', await page.innerText('#answer'), /^Longest time without a leader during .*cut.*: [\d.]+ s, instead of \d+ ms$/);
 await page.waitForSelector('#difference');
 await page.setViewportSize({ width: 1366, height: 760 });
-const isWhole = await page.waitForFunction(() => {
-    const [stage, timeline] = ['screen', 'timeline'].map(id => /** @type {Element} */ (document.getElementById(id)).getBoundingClientRect());
-    return stage.bottom <= timeline.top && timeline.bottom + scrollY <= innerHeight;
-}, undefined, { timeout: 20000 }).then(() => true, () => false);
+let isWhole = false;
+for (let tries = 0; tries < 100 && !isWhole; tries++) { // the page's policy forbids the eval of waitForFunction
+    await page.waitForTimeout(200);
+    isWhole = await page.evaluate(() => {
+        const [stage, timeline] = ['screen', 'timeline'].map(id => /** @type {Element} */ (document.getElementById(id)).getBoundingClientRect());
+        return stage.bottom <= timeline.top && timeline.bottom + scrollY <= innerHeight;
+    });
+}
 expect('a low screen shows the whole stage, and the timeline below it', String(isWhole), 'true');
 await shoot(page, 'question-2-changed');
 tell('nothing is cut', await cutOrCovered(page));

@@ -53,7 +53,7 @@ async function walk(name, device) {
     await pick('that adds a row to db.items');
     await inPanel('create').waitFor();
     await press(inPanel('get'));
-    await type(page.locator('#panel .unfolded').getByLabel('Name'), 'click');
+    await type(page.locator('#panel [data-key="name:systems.api.endpoints.get"]'), 'click');
     await look('endpoints', inPanel('click'));
     await press(inPanel('Connect to'));
     await pick('a new log');

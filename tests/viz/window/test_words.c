@@ -113,7 +113,7 @@ START_TEST(headline_goals_and_products_are_those_of_the_page) {
     cJSON *board = page_board();
     const cJSON *sentence = json_get(board, "sentence"), *goal;
     ck_assert(has_label(canvas, phrase_of("%s%s.", member(sentence, "lead"), member(sentence, "rest")).text));
-    ck_assert(has_label(canvas, member(sentence, "cause")));
+    ck_assert_str_eq(member(sentence, "cause"), ""); /* billing waits for the bank, but no client waits for billing */
     ck_assert_int_eq(cJSON_GetArraySize(json_get(board, "goals")), 4);
     cJSON_ArrayForEach(goal, json_get(board, "goals")) {
         ck_assert(has_label(canvas, member(goal, "words")));
@@ -140,6 +140,10 @@ START_TEST(a_crash_that_clients_do_not_notice_shows_as_a_backlog) {
     ck_assert(measures_value(measures, "db.orders/backlog.max", measures_find_window(measures, "all"), &backlog));
     ck_assert_double_gt(backlog, 300); /* 30 orders a second for 12 s */
     ck_assert(mentions(phrase_of("%.0f messages pile up when bank crashes", backlog).text));
+    cJSON *board = page_board();
+    const char *cause = member(json_get(board, "sentence"), "cause");
+    ck_assert(cause[0] != '\0' && has_label(canvas, cause));
+    cJSON_Delete(board);
     ck_assert(has_label(canvas, "backlog") && has_label(canvas, phrase_of("%.0f wait", backlog).text));
     ck_assert(has_label(canvas, "bank crashes") && !mentions("by-hand"));
     check_labels();
