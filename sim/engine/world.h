@@ -97,8 +97,8 @@ bool world_is_watched(const struct world *world);
 
 /* For exploring other orders of events, between two calls of world_run. world_execute runs the pending event or timer
  * at this place now; if it is due later, the time advances to it. world_drop discards it. Events that were due earlier
- * are then overdue, and only these two functions can handle them. world_run must not be called again until the world is
- * restored. False if there is no such event. */
+ * than an executed one are overdue, and only these two functions can handle them: after world_execute, world_run must
+ * not be called until the world is restored. False if there is no such event. */
 bool world_execute(struct world *world, uint64_t place); /* `place`: the tie-break position from world_each_pending */
 bool world_drop(struct world *world, uint64_t place);
 
