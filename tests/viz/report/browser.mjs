@@ -29,7 +29,7 @@ async function open(browser, path, colorScheme) {
         }
     });
     await page.goto(own, { waitUntil: 'load' });
-    await page.$$eval('details', all => all.forEach(folded => { folded.open = true; }));
+    await page.$$eval('details', (/** @type {HTMLDetailsElement[]} */ all) => all.forEach(folded => { folded.open = true; }));
     return { page, misdeeds, context };
 }
 
