@@ -218,6 +218,7 @@ bool step_set_verb(struct sketch *sketch, const char *path, const char *name) {
     if (target == NULL) {
         return sketch_refuse(sketch, "%s has no table for that.", step->target.prefix);
     }
+    target = sketch_format(sketch, "%s", target); /* it may be the step's own text, which is replaced below */
     if (table_is_new(sketch, &others, step->handler->service, step->argument->valuestring)) {
         table_fill(sketch, step->target.table, false);
     }
