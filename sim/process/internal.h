@@ -272,7 +272,7 @@ enum call_result syscall_pass(const struct thread *thread, const struct user_reg
 void registers_set(struct user_regs_struct *registers, int word, uint64_t value);
 /* Copies an argument of at most ARGUMENT_BYTES into the thread's memory, and returns its place there; 0: it failed. */
 uint64_t syscall_supply(const struct process *process, const struct thread *thread, const void *bytes, size_t size);
-/* Fails the call with this error, and notes it for reports. `what` follows the call's name; NULL: nothing. */
+/* Fails the call with this error, and notes it for reports. `what` follows the call's name, and may be NULL. */
 enum call_result syscall_refuse(struct process *process, const struct thread *thread, int error, const char *what);
 void syscall_note_refusal(struct process *process, const struct thread *thread, int error, const char *what);
 enum call_result syscall_wait(struct thread *thread, sim_time until);

@@ -37,7 +37,7 @@ struct process_plan {
     const char *errors;       /* file to which the process's standard error is appended */
     const struct host *host;  /* for servers and their clients (host.h); NULL: the program has no network */
     struct volume *volume;    /* for servers; NULL: all that is written to the folder is durable */
-    struct call_watch *watch; /* NULL: nothing is counted */
+    struct call_watch *watch; /* NULL if calls are not counted */
     bool has_races;           /* the seed chooses the order of its threads */
     uint64_t seed;            /* seed of its random numbers */
     sim_time monotonic, wall; /* its clocks at the start */

@@ -18,7 +18,7 @@ static void add_whole(const struct scenario *scenario, struct text *out) {
     text_add(out, "{\"challenge\": %s,%s", scenario->challenge->text, strchr(scenario->resolved, '{') + 1);
 }
 
-/* What a browser lacks for this system; NULL: nothing. */
+/* What a browser lacks for this system, or NULL if it can run it. */
 static const char *missing_in_browser(const struct system_config *system) {
     if (strcmp(system->model->name, "libraft") == 0) {
         return "is the library libraft, which a page does not include";

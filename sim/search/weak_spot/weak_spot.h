@@ -15,8 +15,8 @@ struct weak_spot_order {
      */
     bool (*progress)(void *context, double share, const char *words);
     void *context;
-    /* So many of the last expectations are checks that the author did not ask for. They are preferred to a bound, but
-     * not to the author's own checks. */
+    /* The number of expectations, at the end of the list, that the author did not ask for. These checks are preferred
+     * to a bound, but not to the author's own checks. */
     uint32_t usual_goals;
 };
 
