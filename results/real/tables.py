@@ -68,17 +68,12 @@ def table(side: str, product: str = "") -> List[str]:
     return lines
 
 
-def mended() -> List[str]:
-    """The rows of the predictions, with the figures that the models give today."""
-    predicted = {(case.name, row["title"]): values for case, row, values, _ in compared("predicted")}
-    rows = [(case, row, model, real) for case, row, model, real in compared("model") if (case.name, row["title"]) in predicted]
-    count = sum(agrees(row, model, real) for _, row, model, real in rows)
-    lines = table("predicted")
-    lines[:2] = [lines[0] + " after mending | agrees now |", lines[1] + "---|---|"]
-    for i, (_, row, model, real) in enumerate(rows, 2):
-        lines[i] += f" {spread(model, quantities.unit(row))} | {'yes' if agrees(row, model, real) else '**no**'} |"
-    return [*lines, "", f"After mending, {count} of {len(rows)} agree. That is no prediction: the models got the mechanisms that "
-            "these measurements showed to be missing."]
+def mended() -> str:
+    """How many rows of the predictions agree with the figures that the models give today."""
+    predicted = {(case.name, row["title"]) for case, row, _, _ in compared("predicted")}
+    verdicts = [agrees(row, model, real) for case, row, model, real in compared("model") if (case.name, row["title"]) in predicted]
+    return (f"Today, {sum(verdicts)} of these {len(verdicts)} agree, as the tables below show. That is no prediction: the models got "
+            "the mechanisms that these measurements showed to be missing.")
 
 
 def section(product: str) -> List[str]:
@@ -91,7 +86,7 @@ def section(product: str) -> List[str]:
 
 def page() -> str:
     lines = ["", "## The score", "", f"Today, {score('model')} rows agree. Of the predictions that were stored before their "
-             f"measurement, {score('predicted')} agreed:", "", *mended()]
+             f"measurement, {score('predicted')} agreed:", "", *table("predicted"), "", mended()]
     for product in PRODUCTS:
         lines += section(product)
     return README.read_text().split(MARK)[0] + MARK + "\n".join(lines) + "\n"

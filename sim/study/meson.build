@@ -24,6 +24,7 @@ many_sources = [
   'reproduction/reproduction.c',
   'reproduction/reproduction_figures.c',
   'reproduction/reproduction_matrix.c',
+  'reproduction/reproduction_page.c',
   'reproduction/reproduction_read.c',
   'reproduction/reproduction_write.c',
   'sweep/compare.c',

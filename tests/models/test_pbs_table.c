@@ -62,7 +62,7 @@ START_TEST(what_the_results_call_wars_is_what_it_gives) {
             snprintf(start, sizeof start, "%s R=%d W=%d: ", wars_systems[_i].name, r, w);
             cJSON_ArrayForEach(figure, figures) {
                 const char *name = cJSON_GetObjectItem(figure, "name")->valuestring;
-                if (strncmp(name, start, strlen(start)) == 0 && strstr(name, "WARS") != NULL) {
+                if (strncmp(name, start, strlen(start)) == 0 && strstr(name, "as published") == NULL) {
                     wars = wars.trials > 0 ? wars : wars_run(&wars_systems[_i], 3, r, w, TRIALS, 23);
                     check_figure(&wars, figure);
                     checked++;

@@ -1,6 +1,7 @@
 /* spacelike reproduce: compares simulated results with published figures and closed-form results. */
 #include "sim/base/memory.h"
 #include "sim/command/reproduce/reproduce_files.h"
+#include "sim/command/reproduce/reproduce_plot.h"
 #include "sim/format/file.h"
 #include "sim/format/output.h"
 
@@ -243,23 +244,55 @@ static struct names find_names(const char *folder) {
     return names;
 }
 
-/* Generates the index page from the existing pages of all reproductions. */
-static enum exit_status keep_index(const struct reproduce_arguments *arguments, const struct names *all) {
-    struct text *pages = memory_new(all->count + 1, sizeof *pages);
-    const char **texts = memory_new(all->count + 1, sizeof *texts);
-    struct output_file index = {.name = "README.md"};
-    struct text error = {0}, head = {0}, head_path = {0};
-    for (uint32_t i = 0; i < all->count; i++) {
+/* Adds the reproduction's row to the table of all, from its figures.csv. */
+static void add_index_row(const char *folder, const char *name, struct score *total, struct text *rows) {
+    struct text path = {0}, csv = {0}, ignored = {0};
+    struct reproduction *reproduction = reproduction_read(folder, name, built_in_models(), &ignored);
+    if (reproduction == NULL) {
+        reproduction_index_row(name, name, NULL, rows);
+        text_free(&ignored);
+        return;
+    }
+    struct measured *measured = memory_new(reproduction->figure_count, sizeof *measured);
+    struct score score = {0};
+    text_add(&path, "%s/figures.csv", reproduction->folder);
+    bool is_measured = file_read_bytes(path.bytes, SIZE_MAX, &csv) && csv.length > 0 &&
+                       reproduce_read_figures(reproduction, csv.bytes, measured, &ignored);
+    if (is_measured) {
+        score_add(&score, reproduction, measured);
+        score_add(total, reproduction, measured);
+    }
+    reproduction_index_row(name, reproduction->title, is_measured ? &score : NULL, rows);
+    free(measured);
+    text_free(&path);
+    text_free(&csv);
+    text_free(&ignored);
+    reproduction_free(reproduction);
+}
+
+/* The text around the table of all: that of README.md itself, unless the folder has a head.md. */
+static void read_around(const char *folder, struct text *around) {
+    static const char *const files[] = {"head.md", "README.md"};
+    for (size_t i = 0; i < sizeof files / sizeof files[0] && around->length == 0; i++) {
         struct text path = {0};
-        text_add(&path, "%s/%s/README.md", arguments->folder, all->items[i]);
-        file_read_bytes(path.bytes, SIZE_MAX, &pages[i]);
-        texts[i] = pages[i].bytes != NULL ? pages[i].bytes : "";
+        text_add(&path, "%s/%s", folder, files[i]);
+        file_read_bytes(path.bytes, SIZE_MAX, around);
         text_free(&path);
     }
-    text_add(&head_path, "%s/head.md", arguments->folder);
-    file_read_bytes(head_path.bytes, SIZE_MAX, &head);
-    reproduction_index(head.bytes != NULL ? head.bytes : "# Results\n", (const char *const *)all->items, texts,
-                       all->count, &index.content);
+    if (around->length == 0) {
+        text_add(around, "# Results\n");
+    }
+}
+
+static enum exit_status keep_index(const struct reproduce_arguments *arguments, const struct names *all) {
+    struct output_file index = {.name = "README.md"};
+    struct text error = {0}, around = {0}, rows = {0};
+    struct score total = {0};
+    for (uint32_t i = 0; i < all->count; i++) {
+        add_index_row(arguments->folder, all->items[i], &total, &rows);
+    }
+    read_around(arguments->folder, &around);
+    reproduction_index(around.bytes, rows.bytes, total, &index.content);
     enum exit_status status = EXIT_HELD;
     if (arguments->check) {
         status = reproduce_compare_file(arguments->folder, index.name, &index.content);
@@ -267,15 +300,10 @@ static enum exit_status keep_index(const struct reproduce_arguments *arguments, 
         reproduce_complain(arguments, &error);
         status = EXIT_INPUT;
     }
-    for (uint32_t i = 0; i < all->count; i++) {
-        text_free(&pages[i]);
-    }
     text_free(&index.content);
-    text_free(&head);
-    text_free(&head_path);
+    text_free(&around);
+    text_free(&rows);
     text_free(&error);
-    free(pages);
-    free(texts);
     return status;
 }
 

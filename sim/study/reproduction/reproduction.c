@@ -160,6 +160,30 @@ enum finding reproduction_finding(const struct reproduction *reproduction, const
     return is_contradicted ? FINDING_CONTRADICTS : is_open ? FINDING_OPEN : agrees ? FINDING_AGREES : FINDING_BESIDE;
 }
 
+void score_add(struct score *score, const struct reproduction *reproduction, const struct measured *measured) {
+    for (uint32_t i = 0; i < reproduction->figure_count; i++) {
+        const struct figure *figure = &reproduction->figures[i];
+        const struct estimate *ours = &measured[i].ours;
+        score->agree += measured[i].finding == FINDING_AGREES;
+        score->contradict += measured[i].finding == FINDING_CONTRADICTS;
+        if (measured[i].finding != FINDING_BESIDE) {
+            score->judged++;
+            continue;
+        }
+        score->unjudged++;
+        score->miss += figure->has_given && (figure->given < ours->low || figure->given > ours->high);
+    }
+}
+
+uint64_t reproduction_common_runs(const struct reproduction *reproduction, const struct measured *measured) {
+    for (uint32_t i = 1; i < reproduction->figure_count; i++) {
+        if (measured[i].runs != measured[0].runs) {
+            return 0;
+        }
+    }
+    return measured[0].runs;
+}
+
 const char *finding_word(enum finding finding) {
     static const char *const words[] = {[FINDING_AGREES] = "agrees",
                                         [FINDING_CONTRADICTS] = "contradicts",

@@ -4,7 +4,7 @@
  * scenario) and figures (one number of an experiment with its interval, and what it is compared with). Three files are
  * generated beside it, and depend only on version, files and models: README.md has the figures as a table and a
  * conclusion; figures.csv has one line per figure, for charts; samples.csv has one line per run, with the metrics that
- * the experiments name under "samples". The folder's parent has README.md, with head.md and all tables, and
+ * the experiments name under "samples". The folder's parent has README.md, with a table of all scores, and
  * host-times.tsv, the only file that differs between machines. Finished runs are stored in NAME/runs/EXPERIMENT.db
  * (sim/study/sweep/store.h), from which an interrupted reproduction continues. */
 #ifndef SIM_STUDY_REPRODUCTION_REPRODUCTION_H
@@ -108,16 +108,30 @@ bool reproduction_measure(const struct reproduction *reproduction, struct store 
 /* The worst finding: "contradicts" is worse than "open", and "open" is worse than "agrees". */
 enum finding reproduction_finding(const struct reproduction *reproduction, const struct measured *measured);
 
+/* The number of runs behind each figure; 0 if the figures differ in that. */
+uint64_t reproduction_common_runs(const struct reproduction *reproduction, const struct measured *measured);
+
+/* Counts of figures. */
+struct score {
+    uint32_t judged, agree, contradict;
+    uint32_t unjudged, miss; /* `miss`: unjudged figures whose given value lies outside our interval */
+};
+
+void score_add(struct score *score, const struct reproduction *reproduction, const struct measured *measured);
+
 /* ---- Generated files ---- */
 
 /* A value in the figure's unit, "50.21 ms", with as many digits as the interval (low to high) supports; NaN: "-". */
 void figure_show(const struct figure *figure, double value, const struct estimate *interval, struct text *out);
+/* The same without the unit. */
+void figure_show_number(const struct figure *figure, double value, const struct estimate *interval, struct text *out);
 
 const char *finding_word(enum finding finding); /* "agrees", "contradicts", ... */
 
 /* These write the matrix of the figures that have a cell, and the commands that run its examples. Both write nothing if
- * there are no such figures. */
-void reproduction_matrix(const struct reproduction *reproduction, const struct measured *measured, struct text *out);
+ * there are no such figures. `notes[i]` is the number of the reason why figure i is not judged; 0: it is judged. */
+void reproduction_matrix(const struct reproduction *reproduction, const struct measured *measured,
+                         const uint32_t *notes, struct text *out);
 void reproduction_commands(const struct reproduction *reproduction, const struct measured *measured, struct text *out);
 void reproduction_page(const struct reproduction *reproduction, const struct measured *measured, struct text *out);
 void reproduction_figures_csv(const struct reproduction *reproduction, const struct measured *measured,
@@ -126,10 +140,10 @@ void reproduction_figures_csv(const struct reproduction *reproduction, const str
 bool reproduction_samples_csv(const struct reproduction *reproduction, struct store *const *stores, struct text *out,
                               struct text *error);
 
-/* Writes the index page of all reproductions: `head`, then the table of each page in the given order. `texts[i]` is the
- * page of `names[i]`. */
-void reproduction_index(const char *head, const char *const *names, const char *const *texts, uint32_t count,
-                        struct text *out);
+/* A row of the table of all reproductions. `score` is NULL if the reproduction has not been measured. */
+void reproduction_index_row(const char *name, const char *title, const struct score *score, struct text *out);
+/* Writes the page `around` with that table. It replaces an earlier table, or else goes before the first section. */
+void reproduction_index(const char *around, const char *rows, struct score total, struct text *out);
 
 /* The figures as JSON, an object. */
 void reproduction_json(const struct reproduction *reproduction, const struct measured *measured,

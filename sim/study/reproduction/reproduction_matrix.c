@@ -31,17 +31,16 @@ static const struct figure *find_figure(const struct reproduction *of, const cha
     return NULL;
 }
 
-static void add_cell(const struct figure *figure, const struct measured *measured, struct text *out) {
-    if (figure == NULL) {
-        text_add(out, " |");
-    } else if (measured->example != 0) {
+static void add_cell(const struct measured *measured, uint32_t note, bool shows_runs, struct text *out) {
+    if (measured->example != 0) {
         text_add(out, " seed %" PRIu64, measured->example);
     } else {
-        text_add(out, " none of %" PRIu64, measured->runs);
+        text_add(out, shows_runs ? " none of %" PRIu64 : " none", measured->runs);
     }
-    if (figure != NULL) {
-        bool is_told = measured->finding == FINDING_CONTRADICTS || measured->finding == FINDING_OPEN;
-        text_add(out, is_told ? " (%s) |" : " |", finding_word(measured->finding));
+    if (note != 0) {
+        text_add(out, " (%u)", note);
+    } else if (measured->finding != FINDING_AGREES) {
+        text_add(out, " (%s)", finding_word(measured->finding));
     }
 }
 
@@ -91,13 +90,15 @@ static void find_names(const struct reproduction *reproduction, struct names *ro
     }
 }
 
-void reproduction_matrix(const struct reproduction *reproduction, const struct measured *measured, struct text *out) {
+void reproduction_matrix(const struct reproduction *reproduction, const struct measured *measured,
+                         const uint32_t *notes, struct text *out) {
     struct names rows = {0}, columns = {0};
     find_names(reproduction, &rows, &columns);
     if (rows.count == 0) {
         return;
     }
-    text_add(out, "| |");
+    uint64_t runs = reproduction_common_runs(reproduction, measured);
+    text_add(out, runs != 0 ? "| in %" PRIu64 " runs |" : "| |", runs);
     for (uint32_t c = 0; c < columns.count; c++) {
         text_add(out, " %s |", columns.items[c]);
     }
@@ -109,7 +110,11 @@ void reproduction_matrix(const struct reproduction *reproduction, const struct m
         text_add(out, "\n| %s |", rows.items[r]);
         for (uint32_t c = 0; c < columns.count; c++) {
             const struct figure *figure = find_figure(reproduction, rows.items[r], columns.items[c]);
-            add_cell(figure, figure != NULL ? &measured[figure - reproduction->figures] : NULL, out);
+            if (figure != NULL) {
+                size_t i = (size_t)(figure - reproduction->figures);
+                add_cell(&measured[i], notes[i], runs == 0, out);
+            }
+            text_add(out, " |");
         }
     }
     text_add(out, "\n\n");
@@ -121,11 +126,11 @@ void reproduction_commands(const struct reproduction *reproduction, const struct
     if (rows.count == 0) {
         return;
     }
-    text_add(out, "\nTo look at a cell, run its row with its seed:\n\n```sh\n");
+    text_add(out, "To look at a cell, run its row with its seed:\n\n```sh\n");
     for (uint32_t r = 0; r < rows.count; r++) {
         for (uint32_t e = 0; e < reproduction->experiment_count; e++) {
             add_command(reproduction, measured, rows.items[r], e, out);
         }
     }
-    text_add(out, "```\n");
+    text_add(out, "```\n\n");
 }

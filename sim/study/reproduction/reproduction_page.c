@@ -1,0 +1,266 @@
+/* The Markdown page of a reproduction, and the table of all reproductions. */
+#include "sim/base/memory.h"
+#include "sim/study/reproduction/reproduction.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define INDEX_HEAD "\n| comparison | "
+
+/* ---- The verdict ---- */
+
+static void add_judged(struct score score, struct text *out) {
+    if (score.agree == score.judged && score.unjudged == 0) {
+        text_add(out, score.judged == 1 ? "agrees" : "all %u agree", score.judged);
+        return;
+    }
+    text_add(out, "%u of %u figures agree%s", score.agree, score.judged + score.unjudged, score.agree == 1 ? "s" : "");
+    if (score.contradict > 0) {
+        text_add(out, ", **%u contradict%s**", score.contradict, score.contradict == 1 ? "s" : "");
+    }
+}
+
+static void add_unjudged(struct score score, struct text *out) {
+    if (score.unjudged == 1) {
+        text_add(out, "1 is not judged%s", score.miss > 0 ? ", and misses its interval" : "");
+        return;
+    }
+    text_add(out, "%u are not judged", score.unjudged);
+    if (score.miss > 0) {
+        text_add(out, ", and %u of those %s interval", score.miss, score.miss == 1 ? "misses its" : "miss their");
+    }
+}
+
+static void add_verdict(const struct reproduction *reproduction, const struct measured *measured, struct text *out) {
+    struct score score = {0};
+    score_add(&score, reproduction, measured);
+    text_add(out, "Verdict: ");
+    if (score.judged > 0) {
+        add_judged(score, out);
+    } else {
+        text_add(out, "none");
+    }
+    if (score.unjudged > 0) {
+        text_add(out, "; ");
+        add_unjudged(score, out);
+    }
+    text_add(out, ".%s%s\n\n", reproduction->says != NULL ? " " : "",
+             reproduction->says != NULL ? reproduction->says : "");
+}
+
+/* ---- Why figures are not judged ---- */
+
+/* Each reason stands once, and the table refers to it by its number. */
+struct reasons {
+    const char **items;
+    uint32_t count;
+};
+
+static uint32_t number_reason(struct reasons *reasons, const struct figure *figure) {
+    const char *reason = figure->because != NULL ? figure->because : "The source has no value to compare with.";
+    for (uint32_t i = 0; i < reasons->count; i++) {
+        if (strcmp(reasons->items[i], reason) == 0) {
+            return i + 1;
+        }
+    }
+    reasons->items[reasons->count++] = reason;
+    return reasons->count;
+}
+
+static void add_reasons(const struct reasons *reasons, struct text *out) {
+    for (uint32_t i = 0; i < reasons->count; i++) {
+        text_add(out, "%s%u. %s\n", i == 0 ? "Why figures are not judged:\n\n" : "", i + 1, reasons->items[i]);
+    }
+    text_add(out, "%s", reasons->count > 0 ? "\n" : "");
+}
+
+/* ---- The table ---- */
+
+static const char *sign_of(const struct figure *figure) {
+    static const char *const signs[] = {[COMPARISON_EQUAL] = "",
+                                        [COMPARISON_ABOVE] = "more than ",
+                                        [COMPARISON_BELOW] = "less than ",
+                                        [COMPARISON_DIFFERS] = "",
+                                        [COMPARISON_BESIDE] = ""};
+    return signs[figure->comparison];
+}
+
+static void add_given(const struct figure *figure, const struct measured *measured, struct text *out) {
+    if (!figure->has_given) {
+        text_add(out, "-");
+        return;
+    }
+    text_add(out, "%s", sign_of(figure));
+    bool has_interval = figure->theory != NULL && isfinite(measured->ours.low);
+    figure_show(figure, figure->given, has_interval ? &measured->ours : NULL, out);
+}
+
+static void add_ours(const struct figure *figure, const struct measured *measured, struct text *out) {
+    figure_show(figure, measured->ours.value, &measured->ours, out);
+    if (!isnan(measured->ours.low)) {
+        text_add(out, " (");
+        figure_show_number(figure, measured->ours.low, &measured->ours, out);
+        text_add(out, " to ");
+        figure_show_number(figure, measured->ours.high, &measured->ours, out);
+        text_add(out, ")");
+    }
+}
+
+static void add_finding(const struct figure *figure, const struct measured *measured, uint32_t note, struct text *out) {
+    const struct estimate *ours = &measured->ours;
+    bool is_told = figure->has_given && figure->given != 0 && isfinite(ours->value);
+    double off = (ours->value - figure->given) / fabs(figure->given) * 100;
+    if (measured->finding == FINDING_BESIDE) {
+        if (is_told) {
+            text_add(out, "%+.*f%% ", fabs(off) < 10 ? 1 : 0, off);
+        }
+        text_add(out, "(%u)", note);
+        return;
+    }
+    if (measured->finding == FINDING_AGREES && figure->comparison == COMPARISON_DIFFERS) {
+        text_add(out, "differs, as explained: %+.*f%%", fabs(off) < 10 ? 1 : 0, off);
+    } else {
+        text_add(out, "%s", finding_word(measured->finding));
+    }
+    if (figure->because != NULL) {
+        text_add(out, "; %s", figure->because);
+    }
+}
+
+static bool is_plain_agreement(const struct reproduction *reproduction, const struct measured *measured) {
+    for (uint32_t i = 0; i < reproduction->figure_count; i++) {
+        if (measured[i].finding != FINDING_AGREES || reproduction->figures[i].because != NULL) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* A column is left out if it would be the same in all rows. */
+static void add_table(const struct reproduction *reproduction, const struct measured *measured, const uint32_t *notes,
+                      struct text *out) {
+    uint64_t runs = reproduction_common_runs(reproduction, measured);
+    bool has_findings = !is_plain_agreement(reproduction, measured);
+    struct text rows = {0};
+    for (uint32_t i = 0; i < reproduction->figure_count; i++) {
+        const struct figure *figure = &reproduction->figures[i];
+        if (figure->row != NULL) {
+            continue;
+        }
+        text_add(&rows, "| %s | ", figure->name);
+        add_given(figure, &measured[i], &rows);
+        text_add(&rows, " | ");
+        add_ours(figure, &measured[i], &rows);
+        if (runs == 0) {
+            text_add(&rows, " | %" PRIu64, measured[i].runs);
+        }
+        if (has_findings) {
+            text_add(&rows, " | ");
+            add_finding(figure, &measured[i], notes[i], &rows);
+        }
+        text_add(&rows, " |\n");
+    }
+    if (rows.length > 0) {
+        text_add(out, "| figure | published, or closed form | ours (99.9%% interval");
+        text_add(out, runs == 0 ? ") | runs |" : ", %" PRIu64 " runs) |", runs);
+        text_add(out, "%s\n|---|---|---|%s%s\n%s\n", has_findings ? " |" : "", runs == 0 ? "---|" : "",
+                 has_findings ? "---|" : "", rows.bytes);
+    }
+    text_free(&rows);
+}
+
+/* ---- The method ---- */
+
+/* Lists each formula once, with its source unless the page has just named that. */
+static void add_formulas(const struct reproduction *reproduction, struct text *out) {
+    const struct theory *last = NULL;
+    for (const struct theory *theory = theories; theory->name != NULL; theory++) {
+        bool is_used = false;
+        for (uint32_t i = 0; i < reproduction->figure_count; i++) {
+            is_used = is_used || reproduction->figures[i].theory == theory;
+        }
+        if (!is_used) {
+            continue;
+        }
+        text_add(out, "%s- `%s`: %s.", last == NULL ? "\nClosed forms, in `sim/statistics/theory.c`:\n\n" : "",
+                 theory->name, theory->formula);
+        if (strstr(reproduction->source, theory->source) == NULL) {
+            bool is_repeated = last != NULL && strcmp(last->source, theory->source) == 0;
+            text_add(out, " %s.", is_repeated ? "Same source" : theory->source);
+        }
+        text_add(out, "\n");
+        last = theory;
+    }
+}
+
+static void add_files(const struct reproduction *reproduction, struct text *out) {
+    bool has_samples = false;
+    text_add(out, "\n`spacelike reproduce %s` runs ", reproduction->name);
+    for (uint32_t e = 0; e < reproduction->experiment_count; e++) {
+        const char *scenario = reproduction->experiments[e].scenario;
+        uint32_t first = 0;
+        while (strcmp(reproduction->experiments[first].scenario, scenario) != 0) {
+            first++;
+        }
+        if (first == e) {
+            text_add(out, "%s[%s](%s)", e > 0 ? ", " : "", strrchr(scenario, '/') + 1,
+                     scenario + strlen(reproduction->folder) + 1);
+        }
+        has_samples = has_samples || reproduction->experiments[e].sample_count > 0;
+    }
+    text_add(out, " with [these settings and seeds](reproduction.json), and writes this page%s.\n",
+             has_samples ? ", [figures.csv](figures.csv) and [samples.csv](samples.csv)"
+                         : " and [figures.csv](figures.csv)");
+}
+
+/* ---- Pages ---- */
+
+void reproduction_page(const struct reproduction *reproduction, const struct measured *measured, struct text *out) {
+    struct reasons reasons = {memory_new(reproduction->figure_count, sizeof *reasons.items), 0};
+    uint32_t *notes = memory_new(reproduction->figure_count, sizeof *notes);
+    for (uint32_t i = 0; i < reproduction->figure_count; i++) {
+        notes[i] = measured[i].finding == FINDING_BESIDE ? number_reason(&reasons, &reproduction->figures[i]) : 0;
+    }
+    text_add(out, "# %s\n\n%s\n\nSource: %s.\n\n", reproduction->title, reproduction->question, reproduction->source);
+    add_verdict(reproduction, measured, out);
+    reproduction_matrix(reproduction, measured, notes, out);
+    add_table(reproduction, measured, notes, out);
+    add_reasons(&reasons, out);
+    reproduction_commands(reproduction, measured, out);
+    text_add(out, "![measured values as a share of the given ones, with intervals](figures.svg)\n");
+    add_formulas(reproduction, out);
+    add_files(reproduction, out);
+    free(reasons.items);
+    free(notes);
+}
+
+static void add_score(struct score score, struct text *out) {
+    const char *stress = score.agree < score.judged ? "**" : "";
+    text_add(out, " %s%u of %u%s |", stress, score.agree, score.judged, stress);
+    text_add(out, score.unjudged > 0 ? " %u | %u |\n" : " | |\n", score.unjudged, score.miss);
+}
+
+void reproduction_index_row(const char *name, const char *title, const struct score *score, struct text *out) {
+    text_add(out, "| [%s](%s) |", title, name);
+    if (score != NULL) {
+        add_score(*score, out);
+    } else {
+        text_add(out, " not measured | | |\n");
+    }
+}
+
+void reproduction_index(const char *around, const char *rows, struct score total, struct text *out) {
+    const char *table = strstr(around, INDEX_HEAD), *after = strstr(around, "\n## ");
+    const char *before = table != NULL ? table : after;
+    if (table != NULL) {
+        after = strstr(table, "\n\n");
+        after = after != NULL ? after + 1 : NULL;
+    }
+    text_add_bytes(out, around, before != NULL ? (size_t)(before - around) : strlen(around));
+    text_add(out, INDEX_HEAD "judged figures that agree | not judged | of those, miss their interval |\n");
+    text_add(out, "|---|---|---|---|\n%s| total |", rows);
+    add_score(total, out);
+    text_add(out, "%s", after != NULL ? after : "");
+}
