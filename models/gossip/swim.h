@@ -8,6 +8,7 @@
 #include "sim/spacelike.h"
 
 enum swim_target { SWIM_RANDOM, SWIM_ROUND_ROBIN };
+enum swim_scale { SWIM_LOG2, SWIM_LOG10 };
 enum swim_bug {
     SWIM_BUG_NONE,
     SWIM_BUG_W01, /* a suspected member does not refute the suspicion */
@@ -18,8 +19,9 @@ enum swim_bug {
 struct swim_params {
     sim_time period, timeout;
     int64_t indirect;
-    int32_t target;    /* enum swim_target */
-    int64_t suspicion; /* length of a suspicion, in periods per log2(n + 1); 0: no suspicion phase */
+    int32_t target;          /* enum swim_target */
+    int64_t suspicion;       /* length of a suspicion, in periods per unit of the scale; 0: no suspicion phase */
+    int32_t suspicion_scale; /* enum swim_scale */
     int64_t piggyback, spread;
     int32_t bug;
     bool buddy;

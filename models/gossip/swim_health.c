@@ -120,12 +120,22 @@ static int64_t fine_log2(uint64_t n) {
     return log;
 }
 
+static sim_time usual_suspicion(const struct swim_params *params, const struct swim *swim) {
+    sim_time periods = params->suspicion * params->period;
+    if (params->suspicion_scale == SWIM_LOG2) {
+        return periods * swim_log(swim);
+    }
+    /* memberlist, suspicionTimeout: the logarithm is at least 1, and is cut to thousandths. */
+    int64_t thousandths = swim->size > 10 ? 1000 * fine_log2(swim->size) / fine_log2(10) : 1000;
+    return periods * thousandths / 1000;
+}
+
 /* A suspicion shrinks from `first_doubt` times the usual length to the usual length. It shrinks with the logarithm of
  * the number of confirmations, so the first ones count most. If too few members are left to confirm it, it has the
  * usual SWIM length. */
 sim_time swim_patience(const struct node *node, const struct swim *swim, uint32_t confirmations) {
     const struct swim_params *params = swim_params(node);
-    sim_time least = params->suspicion * swim_log(swim) * params->period;
+    sim_time least = usual_suspicion(params, swim);
     int64_t others = (int64_t)swim->size - 2; /* without the suspect and its first accuser */
     int64_t wanted = params->confirmations < others ? params->confirmations : others;
     if (confirmations >= wanted || params->first_doubt <= 1) {

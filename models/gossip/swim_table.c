@@ -8,6 +8,8 @@
 static const char *const targets[] = {"random", "round_robin", NULL};
 static const char *const target_meanings[] = {"a random member in each period (SWIM 3)",
                                               "all members in turn, in a new random order each time (SWIM 4.3)", NULL};
+static const char *const scales[] = {"log2", "log10", NULL};
+static const char *const scale_meanings[] = {"log2(n + 1), rounded up", "log10(n), but at least 1 (memberlist)", NULL};
 static const char *const bugs[] = {"none", "W01", "W02", "old-answer", NULL};
 static const char *const bug_meanings[] = {"no bug", "a suspected member does not deny the suspicion",
                                            "there are no indirect pings",
@@ -24,7 +26,9 @@ const struct parameter swim_parameters[] = {
                            "Which member is probed next."),
     SPACELIKE_PARAM_COUNT(struct swim_params, suspicion, "3", 0, 100,
                           "How long a silent member is suspected before it is declared failed: this many periods times "
-                          "log2(n). 0: it is declared failed at once."),
+                          "suspicion_scale. 0: it is declared failed at once."),
+    SPACELIKE_PARAM_CHOICE(struct swim_params, suspicion_scale, "log2", scales, scale_meanings,
+                           "How the length of a suspicion grows with the number of members, n."),
     SPACELIKE_PARAM_COUNT(struct swim_params, piggyback, "6", 1, SWIM_MOST_PIGGYBACK,
                           "Maximum number of news items in one message."),
     SPACELIKE_PARAM_COUNT(struct swim_params, spread, "3", 1, 100,
@@ -73,7 +77,8 @@ const char *swim_check_params(const void *given, size_t nodes) {
 const struct claim swim_claims[] = {
     {"progress", OF_ONE " partition full-disk degrade drop-messages", NO_BUG},
     {"membership", OF_ONE,
-     NO_BUG "; suspicion or spread is less than 3; buddy is false; or the last fault was only a few periods ago"},
+     NO_BUG "; suspicion or spread is less than 3; suspicion_scale is log10; buddy is false; or the last fault was "
+            "only a few periods ago"},
     {"detection", OF_MEMBERS " partition full-disk degrade drop-messages", NO_BUG "; or members is not 0"},
     {NULL, NULL, NULL},
 };
@@ -86,7 +91,7 @@ const struct boundary swim_boundaries[] = {
     {NULL, NULL, NULL, NULL},
 };
 
-const char *const swim_promises[] = {"suspicion", "spread", "buddy", NULL};
+const char *const swim_promises[] = {"suspicion", "suspicion_scale", "spread", "buddy", NULL};
 
 /* A live member will probably refute a suspicion in time, but not certainly: the shorter the suspicion, the lower the
  * chance (SWIM 4.2). News, too, only probably reaches everyone, and less so the less often it is sent (SWIM 4.1). A
@@ -94,7 +99,8 @@ const char *const swim_promises[] = {"suspicion", "spread", "buddy", NULL};
 bool swim_claim_stands(const struct claim *claim, const void *given, size_t nodes) {
     const struct swim_params *params = given;
     (void)nodes;
-    return strcmp(claim->check, "membership") == 0  ? params->suspicion >= 3 && params->spread >= 3 && params->buddy
-           : strcmp(claim->check, "detection") == 0 ? params->members == 0
-                                                    : true;
+    if (strcmp(claim->check, "membership") == 0) {
+        return params->suspicion >= 3 && params->suspicion_scale == SWIM_LOG2 && params->spread >= 3 && params->buddy;
+    }
+    return strcmp(claim->check, "detection") != 0 || params->members == 0;
 }

@@ -42,9 +42,10 @@ const struct parameter zb_parameters[] = {
     SPACELIKE_PARAM_DURATION(struct zb_params, sync_limit, "200ms", 1e-6, 3600,
                              "Time without a leader after which a server looks for a new one, and time without a "
                              "majority after which a leader gives up (ZooKeeper: 5 ticks, 10 s)."),
-    SPACELIKE_PARAM_DURATION(struct zb_params, init_limit, "1s", 1e-6, 3600,
-                             "Time limit for a server to get its leader's history, and for a leader to synchronize a "
-                             "majority (ZooKeeper: 10 ticks, 20 s)."),
+    SPACELIKE_PARAM_DURATION(
+        struct zb_params, init_limit, "1s", 1e-6, 3600,
+        "Time limit for a server to get its leader's history, and for a leader to synchronize a "
+        "majority (ZooKeeper: 10 ticks, 20 s). A default below sync_limit becomes twice sync_limit."),
     SPACELIKE_PARAM_DURATION(struct zb_params, vote_wait, "50ms", 0, 3600,
                              "Time without a better vote after which an election ends, once a majority has voted for "
                              "one server (ZooKeeper: 200 ms)."),

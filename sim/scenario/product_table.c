@@ -322,14 +322,11 @@ static const struct product_setting elb[] = {
     END,
 };
 
-/* Serf multiplies its periods by log10(n), and the model by log2(n): 4 * log10(n) is 1.2 * log2(n). */
 static const struct product_setting serf[] = {
     {"ProbeInterval", "1 s", "\"period\": \"1s\"", NULL},
     {"ProbeTimeout", "500 ms", "\"timeout\": \"500ms\"", NULL},
     {"IndirectChecks", "3", "\"indirect\": 3", NULL},
-    {"SuspicionMult", "4", "\"suspicion\": 1, \"confirmations\": 2",
-     "(times max(1, log10 n), so at least 4 periods. The model multiplies by log2(n + 1) instead, and is quicker: 3 "
-     "periods for 5 nodes)"},
+    {"SuspicionMult", "4", "\"suspicion\": 4, \"suspicion_scale\": \"log10\", \"confirmations\": 2", NULL},
     {"AwarenessMaxMultiplier", "8", "\"awareness\": 8", NULL},
     {"SuspicionMaxTimeoutMult", "6", "\"first_doubt\": 6", NULL},
     {"RetransmitMult", "4", NULL, "news also travels between probes, so no value of \"spread\" matches"},
@@ -803,6 +800,10 @@ const struct product product_table[] = {
      .model = "storage",
      .how = "with a B-tree, on one disk",
      .scenario = "storage/checkpoint.json"},
+    {.names = "s3 gcs minio",
+     .model = "leader",
+     .how = "with a table whose \"size\" is that of an object; no model has buckets, listings or multipart uploads",
+     .scenario = "service/url-shortener.json"},
     {.names = "vitess",
      .model = "shards",
      .how = "with a directory of key locations",

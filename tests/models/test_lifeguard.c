@@ -68,6 +68,22 @@ START_TEST(a_member_that_hears_late_buries_healthy_ones) {
 }
 END_TEST
 
+/* memberlist suspects for 4 max(1, log10 n) periods. The first suspicion begins at 3 s. */
+START_TEST(a_suspicion_can_grow_as_in_memberlist) {
+    static const struct {
+        uint32_t members;
+        sim_time length;
+    } cases[] = {{5, 4000 * MS}, {10, 4000 * MS}, {20, 5204 * MS}, {100, 8000 * MS}};
+    sim_time when = 0;
+    swim.suspicion = 4;
+    swim.suspicion_scale = SWIM_LOG10;
+    options.nodes = cases[_i].members;
+    begin();
+    ck_assert_uint_gt(opinions(SUSPECT_FAILED, 11400 * MS, &when), 0);
+    ck_assert_int_eq(when, 3 * SIM_SECOND + cases[_i].length);
+}
+END_TEST
+
 /* No other node shares its suspicion, so it waits 18 periods for a sign that the suspect is alive. The sign comes at 13
  * s. */
 START_TEST(a_suspicion_that_nobody_confirms_has_time_to_be_denied) {
@@ -136,6 +152,7 @@ static Suite *make_suite(void) {
     TCase *health = tcase_create("health");
     tcase_add_checked_fixture(health, set_up, tear_down);
     tcase_add_test(health, a_member_that_hears_late_buries_healthy_ones);
+    tcase_add_loop_test(health, a_suspicion_can_grow_as_in_memberlist, 0, 4);
     tcase_add_test(health, a_suspicion_that_nobody_confirms_has_time_to_be_denied);
     tcase_add_test(health, a_suspicion_that_others_confirm_is_short);
     tcase_add_test(health, a_member_that_gets_no_replies_slows_down);

@@ -1,4 +1,5 @@
 /* The systems: their models, and the number and properties of their machines. */
+#include "sim/scenario/common_name.h"
 #include "sim/scenario/explain/products.h"
 #include "sim/scenario/product.h"
 #include "sim/scenario/read/reader.h"
@@ -278,11 +279,17 @@ static sim_time *duration_named(const struct model *model, void *params, const c
     return NULL;
 }
 
+/* Whether the scenario sets the parameter. A value that comes from "like" has the place of that key. */
+static bool is_own_value(const cJSON *system, const struct model *model, const char *name) {
+    const cJSON *value = common_name_given(json_get(system, "params"), model->name, name);
+    const cJSON *like = json_get(system, "like");
+    return value != NULL && (like == NULL || value->valueint != like->valueint);
+}
+
 /* A scenario with common names must suit every model, so it cannot set Zab's init_limit. If the default of that limit
  * is too short for the election timeout, it becomes twice as long as the timeout, as in ZooKeeper. */
-static void follow_election_timeout(const struct model *model, const cJSON *given, void *params) {
-    if (strcmp(model->name, "zab") != 0 || json_get(given, "election_timeout") == NULL ||
-        json_get(given, "init_limit") != NULL) {
+static void follow_election_timeout(const cJSON *system, const struct model *model, void *params) {
+    if (strcmp(model->name, "zab") != 0 || is_own_value(system, model, "init_limit")) {
         return;
     }
     const sim_time *timeout = duration_named(model, params, "sync_limit");
@@ -290,6 +297,43 @@ static void follow_election_timeout(const struct model *model, const cJSON *give
     if (timeout != NULL && limit != NULL && *limit < *timeout) {
         *limit = 2 * *timeout;
     }
+}
+
+/* A model's refusal may name a duration that the scenario does not set. The user needs to know its value. */
+static void add_defaults(const cJSON *system, const struct model *model, const char *refusal, struct text *out) {
+    struct text words = {0};
+    for (const char *at = refusal; *at != '\0'; at++) {
+        text_add(&words, "%c", strchr(",;:.", *at) != NULL ? ' ' : *at);
+    }
+    for (const struct parameter *it = model->parameters; it != NULL && it->name != NULL && words.length > 0; it++) {
+        bool is_duration = it->type == PARAM_DURATION || it->type == PARAM_DURATION_RANGE;
+        if (!is_duration || !text_has_word(words.bytes, it->name) || is_own_value(system, model, it->name)) {
+            continue;
+        }
+        const cJSON *of_product = json_get(json_get(system, "params"), it->name);
+        text_add(out, "; %s is ", it->name);
+        if (of_product != NULL) {
+            json_print(of_product, out);
+        } else {
+            text_add(out, "%s", it->preset);
+        }
+        text_add(out, " by default");
+    }
+    text_free(&words);
+}
+
+static void fail_params(struct reader *reader, const cJSON *item, const cJSON *at, const struct system_config *system,
+                        const char *refusal) {
+    struct text message = {0};
+    const char *quoted = strstr(refusal, "{nodes}");
+    if (quoted != NULL) {
+        text_add(&message, "%.*s%u%s", (int)(quoted - refusal), refusal, system->nodes, quoted + strlen("{nodes}"));
+    } else {
+        text_add(&message, "%s", refusal);
+    }
+    add_defaults(item, system->model, refusal, &message);
+    reader_fail(reader, at, "%s", message.bytes);
+    text_free(&message);
 }
 
 static void read_params(struct reader *reader, const cJSON *item, struct system_config *system) {
@@ -308,15 +352,11 @@ static void read_params(struct reader *reader, const cJSON *item, struct system_
     }
     read_common_names(reader, system->model, cJSON_GetObjectItemCaseSensitive(item, "params"));
     reader_object(reader, type, given, params);
-    follow_election_timeout(system->model, given, params);
+    follow_election_timeout(item, system->model, params);
     if (reader->source->problems.count == before && system->model->check_params != NULL && system->nodes > 0) {
         const char *wrong = system->model->check_params(params, system->nodes);
-        const char *quoted = wrong != NULL ? strstr(wrong, "{nodes}") : NULL;
-        if (quoted != NULL) {
-            reader_fail(reader, given, "%.*s%u%s", (int)(quoted - wrong), wrong, system->nodes,
-                        quoted + strlen("{nodes}"));
-        } else if (wrong != NULL) {
-            reader_fail(reader, given, "%s", wrong);
+        if (wrong != NULL) {
+            fail_params(reader, item, given, system, wrong);
         }
     }
     reader_leave(reader, mark);
