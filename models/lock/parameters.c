@@ -115,7 +115,8 @@ const struct claim lock_claims[] = {
     {"mutual-exclusion", RESTARTED,
      "gives_up is off; or the lock is none, redlock, or a row with a ttl; or the system that keeps the locks forgets "
      "them"},
-    {"mutual-exclusion", NO_PAUSE, "the same, but redlock is allowed"},
+    {"mutual-exclusion", NO_PAUSE,
+     "gives_up is off; or the lock is none, or a row with a ttl; or the system that keeps the locks forgets them"},
     {NULL, NULL, NULL},
 };
 

@@ -102,7 +102,7 @@ static void usage(const void *state, const void *given,
 static const struct parameter parameters[] = {
     SPACELIKE_PARAM_COUNT(
         struct service_params, threads, "0", 0, DESIGN_MOST_IN_FLIGHT,
-        "Handlers that a node runs at once: so many for its endpoints together, and so many for each "
+        "Handlers that a node runs at once: this many for its endpoints together, and this many for each "
         "thing that it consumes. Further requests wait, up to queue.limit. 0: no limit for endpoints, "
         "and one for each thing consumed."),
     SPACELIKE_PARAM_COUNT(struct service_params, batch, "64", 1, PARTS_MOST,

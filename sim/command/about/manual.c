@@ -105,19 +105,97 @@ static void print_markdown_text(const char *text) {
     printf("%s", is_in_block ? "```\n" : "");
 }
 
-static void print_markdown_rows(const struct option_row *rows) {
-    for (const struct option_row *row = rows; row != NULL && row->name != NULL; row++) {
-        struct text term = {0}, meaning = {0};
-        if (row == rows || row->heading != NULL) {
-            printf("\n| %s | Meaning |\n|---|---|\n", row->heading != NULL ? row->heading : "Option");
+/* An option that at least this many commands describe in the same words has one row for all of them. */
+enum { LEAST_SHARING = 3 };
+
+static void add_help(const struct option_row *row, struct text *out) {
+    help_add_term(row, out);
+    text_add(out, ": ");
+    help_add_meaning(row, out);
+}
+
+static bool is_same_option(const struct option_row *one, const struct option_row *other) {
+    if (strcmp(one->name, other->name) != 0) {
+        return false;
+    }
+    struct text ours = {0}, theirs = {0};
+    add_help(one, &ours);
+    add_help(other, &theirs);
+    bool is_same = strcmp(ours.bytes, theirs.bytes) == 0;
+    text_free(&ours);
+    text_free(&theirs);
+    return is_same;
+}
+
+static size_t count_sharing(const struct option_row *option) {
+    size_t count = 0;
+    for (const struct command *const *it = all_commands; *it != NULL; it++) {
+        for (const struct option_row *row = (*it)->options; row != NULL && row->name != NULL; row++) {
+            count += is_same_option(row, option);
         }
-        help_add_term(row, &term);
-        help_add_meaning(row, &meaning);
-        printf("| `%s` | ", term.bytes);
-        print_escaped(meaning.bytes, meaning.length);
-        printf(" |\n");
-        text_free(&term);
-        text_free(&meaning);
+    }
+    return count;
+}
+
+/* The row that stands for the option under "Shared options", or NULL. A name has at most one row there. */
+static const struct option_row *shared_row(const struct option_row *option) {
+    for (const struct command *const *it = all_commands; *it != NULL; it++) {
+        for (const struct option_row *row = (*it)->options; row != NULL && row->name != NULL; row++) {
+            if (strcmp(row->name, option->name) == 0 && count_sharing(row) >= LEAST_SHARING) {
+                return is_same_option(row, option) ? row : NULL;
+            }
+        }
+    }
+    return NULL;
+}
+
+static void print_markdown_row(const struct option_row *row) {
+    struct text term = {0}, meaning = {0};
+    help_add_term(row, &term);
+    help_add_meaning(row, &meaning);
+    printf("| `%s` | ", term.bytes);
+    print_escaped(meaning.bytes, meaning.length);
+    printf(" |\n");
+    text_free(&term);
+    text_free(&meaning);
+}
+
+/* Prints the command's own options as tables, and then the names of the shared ones. */
+static void print_markdown_options(const struct command *command) {
+    struct text shared = {0};
+    const char *heading = "Option"; /* NULL once it is printed */
+    for (const struct option_row *row = command->options; row != NULL && row->name != NULL; row++) {
+        heading = row->heading != NULL ? row->heading : heading;
+        if (shared_row(row) != NULL) {
+            text_add(&shared, "%s`%s`", shared.length > 0 ? ", " : "", row->name);
+            continue;
+        }
+        if (heading != NULL) {
+            printf("\n| %s | Meaning |\n|---|---|\n", heading);
+            heading = NULL;
+        }
+        print_markdown_row(row);
+    }
+    for (const struct option_row *row = plugin_rows; command->takes_plugins && row->name != NULL; row++) {
+        text_add(&shared, "%s`%s`", shared.length > 0 ? ", " : "", row->name);
+    }
+    if (shared.length > 0) {
+        printf("\n[Shared options](#shared-options): %s.\n", shared.bytes);
+    }
+    text_free(&shared);
+}
+
+static void print_markdown_shared_options(void) {
+    printf("\n## Shared options\n\n| Option | Meaning |\n|---|---|\n");
+    for (const struct command *const *it = all_commands; *it != NULL; it++) {
+        for (const struct option_row *row = (*it)->options; row != NULL && row->name != NULL; row++) {
+            if (shared_row(row) == row) {
+                print_markdown_row(row);
+            }
+        }
+    }
+    for (const struct option_row *row = plugin_rows; row->name != NULL; row++) {
+        print_markdown_row(row);
     }
 }
 
@@ -125,10 +203,7 @@ static void print_markdown_command(const struct command *command) {
     printf("\n## %s\n\n```text\nspacelike %s%s%s\n```\n", command->name, command->name,
            command->arguments[0] != '\0' ? " " : "", command->arguments);
     print_markdown_text(command->about);
-    print_markdown_rows(command->options);
-    if (command->takes_plugins) {
-        printf("\nIt also takes [`--plugin` and `--program`](#plug-ins-and-programs).\n");
-    }
+    print_markdown_options(command);
     if (command->notes != NULL) {
         print_markdown_text(command->notes);
     }
@@ -150,11 +225,10 @@ static void print_markdown(void) {
             }
         }
     }
+    print_markdown_shared_options();
     for (const struct command *const *it = all_commands; *it != NULL; it++) {
         print_markdown_command(*it);
     }
-    printf("\n## Plug-ins and programs\n");
-    print_markdown_rows(plugin_rows);
 }
 
 /* ---- The command ---- */

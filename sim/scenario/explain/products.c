@@ -108,12 +108,12 @@ static void explain_like(const char *name, const struct product *product, const 
 }
 
 static void explain_left(const struct product *product, const struct description *to) {
-    static const char *const reasons[] = {[PRODUCT_OFF] = "Left off, as in the product",
-                                          [PRODUCT_IDLE] = "Left, without effect here",
-                                          [PRODUCT_YOURS] = "Left for you to set",
-                                          [PRODUCT_INNER] = "Left, without a matching setting in the product",
-                                          [PRODUCT_UNKNOWN] =
-                                              "Left, because no source was found for the product's values"};
+    static const char *const reasons[] = {
+        [PRODUCT_OFF] = "These parameters stay off, as in the product",
+        [PRODUCT_IDLE] = "These parameters have no effect here",
+        [PRODUCT_YOURS] = "These parameters depend on your setup",
+        [PRODUCT_INNER] = "These parameters match no setting of the product",
+        [PRODUCT_UNKNOWN] = "These parameters keep the model's defaults, because no source gives the product's values"};
     for (uint32_t reason = 0; reason < PRODUCT_REASON_COUNT; reason++) {
         struct text names = {0};
         for (const char *at = product->left[reason]; at != NULL && *at != '\0'; at += strspn(at, " ")) {

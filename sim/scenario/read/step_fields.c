@@ -35,11 +35,11 @@ static const struct field step_fields[] = {
     KIND("repeat", .type = FIELD_CUSTOM, .expected = "a whole number, or two such as [1, 5]",
          .schema = "{\"type\": [\"integer\", \"array\"], \"minimum\": 0, \"minItems\": 2, \"maxItems\": 2, \"items\": "
                    "{\"type\": \"integer\", \"minimum\": 0}}",
-         .meaning = "Runs \"do\" so many times, or a uniform number of times between [least, most]"),
+         .meaning = "Runs \"do\" this number of times, or a uniform number of times between [least, most]"),
     KIND("chance", .type = FIELD_SHARE, AT(share),
          .meaning = "Runs \"do\" for this share of the requests, otherwise \"else\""),
     KIND("batch", .type = FIELD_COUNT, AT(counts), .low = 1, .high = DESIGN_MOST_IN_FLIGHT,
-         .meaning = "Collects so many of the node's handlers, at most for \"within\", and runs \"do\" once for all"),
+         .meaning = "Collects this many of the node's handlers, at most for \"within\", and runs \"do\" once for all"),
     NAMES("hold", "the name of a system", "Keeps one connection of that system's pool while \"do\" runs"),
     NAMES("transaction", "the name of a system",
           "Like hold, and that system's writes in \"do\" take effect together at the end. In a SQL database, each step "
@@ -134,7 +134,7 @@ static const struct field step_fields[] = {
      .low = 1,
      .high = DESIGN_MOST_STEPS,
      .meaning =
-         "With parallel: the handler goes on when so many have succeeded, while the others continue. Default: all"},
+         "With parallel: the handler goes on when this many have succeeded, while the others continue. Default: all"},
     {.name = "at_once",
      .type = FIELD_COUNT,
      AT(at_once),

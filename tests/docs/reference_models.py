@@ -1,0 +1,172 @@
+"""The generated sections of the models' pages. What all models have in common stands once, in models/README.md."""
+
+import json
+import re
+from functools import cache
+
+from explained import escaped, listed, model_and_key, paragraphs, printed, rows_of, sentence, series, table
+
+GROUPS = {"a protocol": "Protocols", "a part of a design": "Parts of a design", "an older model": "Older models of applications"}
+# The page of a variant lists only how it differs from this model.
+VARIANTS = {"pubsub": "queue"}
+USUAL_FAULTS = ("partition crash restart pause kill-process stop-process refuse slow-node torn-write slow-disk stall-disk full-disk "
+                "clock-jump clock-drift degrade drop-messages").split()
+# The section "Common names of parameters" says this for all models.
+COMMON_RULES = re.compile("(?:^|: )(?:one duration means from that to twice as long|of two durations, the shorter counts"
+                          "|one more, because it counts the first node too)$")
+LEAST_SHARED_WORDS = 12  # shorter conditions of a claim are repeated, because a reference would be no shorter
+# The paragraphs of `explain` that these sections cover. Any other one is printed as it is.
+COVERED = ("Parameters", "Messages", "Timers", "Records on disk", "Metrics", "Claims", "What breaks the guarantees", "Operations",
+           "Other systems that it calls", "It has a leader", "It has no leader", "It guarantees nothing")
+
+
+@cache
+def facts(name):
+    return json.loads(printed("explain", name, "--json"))
+
+
+def rows(name, title):
+    lines = next((lines for words, lines in paragraphs(model_and_key(name)[0]) if words.startswith(title)), [])
+    return {term: [escaped(line) for line in lines] for term, lines in rows_of(lines).items()}
+
+
+def own_table(name, title, found):
+    """The rows as a table; for a variant, only those that differ. `found` gives a model's rows."""
+    if name not in VARIANTS:
+        return [table(found(name))]
+    base = VARIANTS[name]
+    theirs = {term.replace(f"{base}.", f"{name}."): lines for term, lines in found(base).items()}
+    own = {term: lines for term, lines in found(name).items() if theirs.get(term) != lines}
+    lacking = [term for term in theirs if term not in found(name)]
+    words = f"It has [the {title} of `{base}`]({base}.md#{title})"
+    words += f", with the prefix `{name}.`" if any(term.startswith(f"{name}.") for term in theirs) else ""
+    words += f", except {series(lacking)}." if lacking else "."
+    return [words + (" These are new or differ:" if own else ""), table(own)]
+
+
+def choices_in(lines):
+    return tuple(line for line in lines if line.startswith("- "))
+
+
+@cache
+def first_with_choices():
+    """For each list of choices, the first model and parameter that has it."""
+    found = {}
+    for name in sorted(name for kind in GROUPS for name in listed(kind) if name not in VARIANTS):
+        for term, lines in rows(name, "Parameters").items():
+            found.setdefault(choices_in(lines), (name, term))
+    return found
+
+
+def parameters(name):
+    found = {}
+    for term, lines in rows(name, "Parameters").items():
+        choices = choices_in(lines)
+        model, first = first_with_choices().get(choices, (name, term))
+        if choices and (model, first) not in ((name, term), (VARIANTS.get(name), term)):
+            where = "" if model == name else f" in [`{model}`]({model}.md#parameters)"
+            lines = [line for line in lines if line not in choices] + [f"The choices are those of `{first}`{where}."]
+        lines = [re.sub(r"^also (\w+)$", r"also [\1](README.md#common-names-of-parameters)", COMMON_RULES.sub("", line)) for line in lines]
+        found[term] = [line.replace("distribution (spacelike explain distribution)", "[distribution](../keys.md#distribution)")
+                       for line in lines if line]
+    found.pop("bug", None)
+    return found
+
+
+def bugs(name):
+    for bug in (parameter for parameter in facts(name)["parameters"] if parameter["name"] == "bug"):
+        assert bug["default"] == "none", name
+        yield "## Values of `bug`"
+        yield "\n".join(f"- `{choice['name']}`: {escaped(choice['meaning'])}" for choice in bug["choices"] if choice["name"] != "none")
+
+
+def faults_in_words(faults):
+    if faults == ["*"]:
+        return "all faults"
+    lacking = [fault for fault in USUAL_FAULTS if fault not in faults]
+    further = [fault for fault in faults if fault not in USUAL_FAULTS]
+    if len(lacking) + len(further) >= len(faults):
+        return series(faults)
+    words = "[the usual faults](README.md#the-usual-faults)" + (f" except {series(lacking)}" if lacking else "")
+    return words + (f", and under {series(further)}" if further else "")
+
+
+def conditions(claim):
+    """What voids the claim, apart from a deliberate bug, which voids all claims."""
+    clauses = [clause.removeprefix("or ") for clause in (claim["unless"] or "").split("; ")]
+    return tuple(clause for clause in clauses if clause not in ("", "bug is not none"))
+
+
+def guarantees(checks_by_conditions):
+    """A list of checks. Where the conditions include all those of another check, they name that check."""
+    for clauses, checks in checks_by_conditions.items():
+        included = max((other for other in checks_by_conditions if set(other) < set(clauses)), key=len, default=())
+        if len(" ".join(included).split()) >= LEAST_SHARED_WORDS:
+            clauses = [f"an exception to `{checks_by_conditions[included][0]}` applies", *(one for one in clauses if one not in included)]
+        yield f"- {series(checks)}" + (f", unless {escaped('; or '.join(clauses))}" if clauses else "")
+
+
+def claims(name):
+    groups = {}
+    for claim in facts(name)["claims"]:
+        groups.setdefault(faults_in_words(claim["faults"]), {}).setdefault(conditions(claim), []).append(claim["check"])
+    yield "## Claims"
+    if not groups:
+        yield "The model guarantees nothing."
+    for faults, checks in groups.items():
+        yield from [f"Under {faults}, the model guarantees:", "\n".join(guarantees(checks))]
+    lines = []
+    for boundary in facts(name)["boundaries"]:
+        causes = [f"`{' '.join(words)}`" for words in (boundary["faults"], boundary["params"]) if words]
+        lines.append(f"- `{boundary['check']}` breaks with {' and '.join(causes)}. {escaped(boundary['why'])}")
+    if lines:
+        yield from ["## What breaks the guarantees", "\n".join(lines)]
+
+
+def calls(name):
+    model = facts(name)
+    yield "## Operations"
+    yield f"The model serves {series(model['operations'])}. It has {'a' if model['has_leader'] else 'no'} leader."
+    if model["uses"]:
+        yield "It calls these systems, which [`uses`](../calls.md) names:"
+        yield "\n".join(f"- {'any name' if use['name'] == '*' else series([use['name']])}{' (optional)' * use['is_optional']}: "
+                        + escaped(use["meaning"]) for use in model["uses"])
+
+
+def insides(name):
+    if facts(name)["messages"]:
+        yield "## Messages"
+        yield from own_table(name, "messages", lambda model: rows(model, "Messages"))
+    named = [f"{what}: {', '.join(f'`{one}`' for one in facts(name)[key])}."
+             for key, what in (("timers", "Timers"), ("records", "Records on disk")) if facts(name)[key]]
+    yield " ".join(named)
+
+
+def page(name):
+    lines = model_and_key(name)[0]
+    for words, below in paragraphs(lines[lines.index(""):]):
+        assert words.startswith(COVERED) or not below, f"{name}: the manual has no section for {words}"
+        yield "" if words.startswith(COVERED) else escaped(sentence(words))
+    yield "## Parameters"
+    yield from own_table(name, "parameters", parameters)
+    base = VARIANTS.get(name)
+    if base and [*bugs(name), *claims(name)] == [*bugs(base), *claims(base)]:
+        yield f"Its values of `bug`, its claims and what breaks them are [those of `{base}`]({base}.md#values-of-bug)."
+    else:
+        yield from [*bugs(name), *claims(name)]
+    if rows(name, "Metrics"):
+        yield "## Metrics"
+        yield from own_table(name, "metrics", lambda model: rows(model, "Metrics"))
+    yield from [*calls(name), *insides(name)]
+
+
+def sections():
+    """The blocks of each page."""
+    pages = {"models/README.md": []}
+    for kind, heading in GROUPS.items():
+        names = sorted(listed(kind))
+        lines = [f"| [{name}]({name}.md) | {escaped(facts(name)['summary'])} |" for name in names]
+        pages["models/README.md"] += [f"## {heading}", "\n".join(["| model | what it is |", "|---|---|", *lines])]
+        pages |= {f"models/{name}.md": list(page(name)) for name in names}
+    pages["models/README.md"] += ["## The usual faults", f"Most claims cover these [faults](../faults.md): {series(USUAL_FAULTS)}."]
+    return pages
