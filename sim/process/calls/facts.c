@@ -6,8 +6,10 @@
 #include "sim/process/server/volume.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <inttypes.h>
-#include <stddef.h>
+#include <limits.h>
+#include <linux/magic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -148,13 +150,35 @@ static enum call_result tell_name(const struct process *process, const struct th
     return tell(process, thread, thread->words[0], &names, sizeof names);
 }
 
-/* Half of 2^24 blocks are free. */
-static enum call_result tell_space(const struct process *process, const struct thread *thread) {
-    uint64_t unused = process->volume != NULL && process->volume->disk.is_full ? 0 : 1 << 23;
-    const uint64_t counts[] = {1 << 24, unused, unused, 1 << 20, 1 << 19}; /* f_blocks to f_ffree */
-    if (syscall_make(thread, &thread->registers) == 0) {
-        memory_put(process, thread->group, thread->words[1] + offsetof(struct statfs, f_blocks), counts, sizeof counts);
+static bool asks_about_volume(const struct process *process, const struct thread *thread) {
+    char name[PATH_MAX] = "";
+    struct place place;
+    const bool has_name = thread->call == SYS_statfs;
+    if (process->volume == NULL ||
+        (has_name && !memory_get_text(process, thread->group, thread->words[0], name, sizeof name))) {
+        return false;
     }
+    return place_find(process, thread, has_name ? AT_FDCWD : (int)thread->words[0], name, true, &place) &&
+           place.exists && volume_find(process->volume, &place.status) != NULL;
+}
+
+/* Half of 2^24 blocks are free. A volume is ext4, even if its real folder is in memory, where a server need not sync.
+ */
+static enum call_result tell_space(const struct process *process, const struct thread *thread) {
+    struct statfs told;
+    if (syscall_make(thread, &thread->registers) != 0 ||
+        !memory_get(process, thread->group, thread->words[1], &told, sizeof told)) {
+        return CALL_GOES_ON;
+    }
+    told.f_blocks = 1 << 24;
+    told.f_bfree = told.f_bavail = process->volume != NULL && process->volume->disk.is_full ? 0 : 1 << 23;
+    told.f_files = 1 << 20;
+    told.f_ffree = 1 << 19;
+    if (asks_about_volume(process, thread)) {
+        told.f_type = EXT4_SUPER_MAGIC;
+        told.f_bsize = told.f_frsize = VOLUME_PAGE;
+    }
+    memory_put(process, thread->group, thread->words[1], &told, sizeof told);
     return CALL_GOES_ON;
 }
 

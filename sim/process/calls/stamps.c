@@ -1,5 +1,5 @@
 /* The times of files. Those that a program makes or changes get simulated times, and those in a server's volume also
- * get inode numbers that are the same in every run. */
+ * get a device and inode numbers that are the same in every run. */
 #define _GNU_SOURCE
 #include "sim/process/calls/calls.h"
 
@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/syscall.h>
+#include <sys/sysmacros.h>
 
 /* A file outside the volume. Only programs with a host stop at their writes, so a new size counts as a write. */
 struct stamped_file {
@@ -82,6 +83,15 @@ static ino_t number_of(const struct inode *inode) {
     return ((ino_t)1 << 40) + inode->serial; /* no real file has one of these */
 }
 
+/* The volume shares its real device with the node's /dev/shm. If MariaDB saw that, it would take its log to be in
+ * persistent memory, and never sync it. */
+static void put_on_disk(const struct inode *inode, struct stat *status) {
+    enum { LOCAL_MAJOR = 60 }; /* Linux gives it to no driver: Documentation/admin-guide/devices.txt */
+    status->st_dev = makedev(LOCAL_MAJOR, 0);
+    status->st_ino = number_of(inode);
+    status->st_blksize = VOLUME_PAGE;
+}
+
 /* Most open files are installed ones, and looking here costs less than a second stop. */
 enum call_result stamp_tell_open(struct process *process, struct thread *thread) {
     char path[64];
@@ -102,7 +112,7 @@ enum call_result stamp_tell(struct process *process, struct thread *thread) {
     }
     const struct inode *inode = inode_of(process, &status);
     if (inode != NULL) {
-        status.st_ino = number_of(inode);
+        put_on_disk(inode, &status);
         stamp = inode->stamp;
     } else if (is_from_run(process, &status) || S_ISSOCK(status.st_mode)) {
         fact_note(process, "stat", "the inode number of a socket, a pipe, or a new file outside a server's disk");

@@ -102,6 +102,10 @@ static void note_mapping(const struct volume *volume, struct inode *inode) {
 static enum call_result map_file(const struct process *process, const struct thread *thread) {
     struct stat status;
     struct inode *inode = inode_of(process, thread, thread->words[4], &status);
+    const uint64_t persistent = MAP_SHARED_VALIDATE | MAP_SYNC;
+    if (inode != NULL && (thread->words[3] & persistent) == persistent) { /* the disk is no persistent memory */
+        return syscall_answer(thread, -EOPNOTSUPP);
+    }
     if (inode != NULL && inode->kind == S_IFREG && (thread->words[2] & PROT_WRITE) != 0) {
         note_mapping(process->volume, inode);
     } else if (inode != NULL) {
