@@ -50,6 +50,7 @@ static void measure_start(struct run *run, const struct calm_order *order, struc
     calm->start_cost = (double)count_calls(run, UINT32_MAX).all;
     for (uint32_t i = 0; i < run->scenario->system_count && i < CALM_MOST_SYSTEMS; i++) {
         const struct call_counts calls = count_calls(run, i);
+        calm->systems[i].start_cost = (double)calls.all;
         for (int kind = 0; kind < CALL_KIND_COUNT; kind++) {
             calm->systems[i].at_start[kind] = (double)calls.points[kind][CALL_BEFORE];
         }

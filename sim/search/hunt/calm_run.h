@@ -10,6 +10,7 @@
 enum { CALM_MOST_SYSTEMS = 64 }; /* later ones count as making no calls to aim at */
 
 struct calm_system {
+    double start_cost;                  /* its share of the run's */
     double at_start[CALL_KIND_COUNT];   /* calls of all its nodes before the load begins */
     double per_second[CALL_KIND_COUNT]; /* and under load */
 };

@@ -24,7 +24,7 @@ struct rounds {
     bool has_side_faults;
     bool may_grow, has_rate;
     sim_time begin, end; /* of the scenario's own time for faults and recovery */
-    double cost, budget; /* in calls, as in struct calm_run; no budget: the costs are unknown */
+    double budget;       /* for the schedule's cost; 0: the costs are unknown */
 };
 
 bool swarm_has_servers(const struct swarm *swarm) {
@@ -113,11 +113,11 @@ static sim_time longest_outage(const struct rounds *rounds, sim_time start) {
     if (!rounds->may_grow) {
         return rounds->begin + span - start;
     }
-    if (!rounds->has_rate || rounds->budget <= rounds->cost) {
+    if (!rounds->has_rate || rounds->budget <= rounds->schedule.cost) {
         return span;
     }
     const double idle = rounds->schedule.swarm->options->calm->idle_cost_per_second + 1;
-    const double affordable = (rounds->budget - rounds->cost) / idle / 2 * SIM_SECOND;
+    const double affordable = (rounds->budget - rounds->schedule.cost) / idle / 2 * SIM_SECOND;
     const sim_time longest = affordable < (double)LONGEST_OUTAGE ? (sim_time)affordable : LONGEST_OUTAGE;
     return longest > span ? longest : span;
 }
@@ -144,7 +144,8 @@ static void add_cost(struct rounds *rounds, sim_time length, double more_load_s)
     const struct calm_run *calm = rounds->schedule.swarm->options->calm;
     if (rounds->budget > 0) {
         const double seconds = (double)length / SIM_SECOND, idle = calm->idle_cost_per_second;
-        rounds->cost += seconds * calm->loaded_cost_per_second + more_load_s * (calm->loaded_cost_per_second - idle);
+        rounds->schedule.cost +=
+            seconds * calm->loaded_cost_per_second + more_load_s * (calm->loaded_cost_per_second - idle);
     }
 }
 
@@ -178,7 +179,7 @@ static bool has_next_round(const struct rounds *rounds, sim_time start) {
     if (start + SIM_SECOND < rounds->begin + schedule->span) {
         return true;
     }
-    return rounds->may_grow && (rounds->budget > 0 ? rounds->cost < rounds->budget : schedule->round < USUAL_ROUNDS);
+    return rounds->may_grow && (rounds->budget > 0 ? schedule->cost < rounds->budget : schedule->round < USUAL_ROUNDS);
 }
 
 static const struct move *next_move(struct rounds *rounds) {

@@ -15,6 +15,7 @@ struct schedule {
     sim_time longest; /* of an outage that begins now */
     uint32_t round;   /* from 1 */
     const struct system_config *system; /* of the fault that is being drawn */
+    double cost;                        /* of the rounds so far, with their restarts; in calls, as in struct calm_run */
 };
 
 /* ---- swarm_servers_moves.c ---- */

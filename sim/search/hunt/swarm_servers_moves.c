@@ -6,6 +6,7 @@
 
 #include <assert.h>
 #include <stdio.h>
+#include <string.h>
 
 enum fault_aim {
     AIM_ALL,         /* all nodes of the system */
@@ -289,6 +290,16 @@ static sim_time draw_length(struct schedule *schedule, enum move_length length, 
 
 /* ---- Faults ---- */
 
+/* A node that goes down starts again. That costs about as much as its first start. */
+static void count_restarts(struct schedule *schedule, const cJSON *target) {
+    const struct calm_system *calm = calm_of(schedule);
+    if (calm == NULL) {
+        return;
+    }
+    const bool is_on_all = cJSON_IsString(target) && strcmp(target->valuestring, schedule->system->name) == 0;
+    schedule->cost += is_on_all ? calm->start_cost : calm->start_cost / schedule->system->nodes;
+}
+
 static cJSON *add_fault(struct schedule *schedule, enum fault_kind kind, cJSON *argument, sim_time at,
                         sim_time length) {
     char name[64];
@@ -299,6 +310,9 @@ static cJSON *add_fault(struct schedule *schedule, enum fault_kind kind, cJSON *
     json_set_time(fault, "at", at);
     if (fault_kinds[kind].span != FAULT_INSTANT) {
         json_set_time(fault, "for", length);
+    }
+    if (fault_harms(kind, HARM_DOWN)) {
+        count_restarts(schedule, argument);
     }
     cJSON_AddItemToObject(fault, fault_kind_name(kind), argument);
     cJSON_AddItemToArray(schedule->faults, fault);

@@ -88,6 +88,27 @@ START_TEST(a_costly_start_is_followed_by_more_rounds) {
 }
 END_TEST
 
+/* The load is nearly free, and the server's start is all of the run's. So the budget is 8 restarts, and a last round
+ * may add four: two for its own fault, and two for another. */
+START_TEST(restarts_count_towards_the_cost_of_a_run) {
+    struct calm_run calm = cheap;
+    calm.loaded_cost_per_second = calm.idle_cost_per_second = 0.001;
+    calm.systems[0].start_cost = calm.start_cost;
+    uint32_t most = 0;
+    for (uint64_t seed = 1; seed <= 60; seed++) {
+        struct scenario *scenario = draw_after(&calm, 1, seed, false);
+        uint32_t restarts = 0;
+        for (uint32_t i = 0; i < scenario->fault_count; i++) {
+            restarts += fault_harms(scenario->faults[i].kind, HARM_DOWN);
+        }
+        most = restarts > most ? restarts : most;
+        scenario_free(scenario);
+    }
+    ck_assert_uint_ge(most, 8);
+    ck_assert_uint_le(most, 7 + 4);
+}
+END_TEST
+
 START_TEST(outages_last_from_milliseconds_to_minutes_if_idling_is_cheap) {
     struct calm_run calm = cheap;
     calm.idle_cost_per_second = _i == 0 ? 10 : 1000;
@@ -166,6 +187,7 @@ static Suite *make_suite(void) {
     TCase *cases = tcase_create("drawn");
     tcase_add_loop_test(cases, faults_come_when_servers_are_ready_and_leave_time_to_recover, 0, 4);
     tcase_add_test(cases, a_costly_start_is_followed_by_more_rounds);
+    tcase_add_test(cases, restarts_count_towards_the_cost_of_a_run);
     tcase_add_loop_test(cases, outages_last_from_milliseconds_to_minutes_if_idling_is_cheap, 0, 2);
     tcase_add_test(cases, faults_wait_only_for_calls_that_occur_and_clients_never_go_down);
     tcase_add_test(cases, any_four_seeds_have_a_power_failure_and_a_long_partition);
