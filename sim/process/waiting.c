@@ -14,7 +14,7 @@
 
 enum {
     LOOK_MS = 5,  /* real time between two checks of a thread that does not stop */
-    TURN_MS = 300 /* processor time that a thread may use while others are ready to run */
+    TURN_MS = 300 /* processor time that a thread may spin while others are ready to run */
 };
 
 static void on_look(int number) {
@@ -47,6 +47,7 @@ static void look(bool is_running) {
 struct report {
     char state;            /* 'R' runs, 'S' sleeps, 'Z' has ended */
     uint64_t milliseconds; /* processor time that the thread has used */
+    unsigned long faults;  /* pages that it has touched for the first time */
 };
 
 static struct report report_of(pid_t id) {
@@ -61,8 +62,8 @@ static struct report report_of(pid_t id) {
     const char *name_end = strrchr(line, ')');
     struct report report = {.state = 'X'};
     unsigned long in_program, in_kernel;
-    if (name_end != NULL && sscanf(name_end, ") %c %*d %*d %*d %*d %*d %*u %*u %*u %*u %*u %lu %lu", &report.state,
-                                   &in_program, &in_kernel) == 3) {
+    if (name_end != NULL && sscanf(name_end, ") %c %*d %*d %*d %*d %*d %*u %lu %*u %*u %*u %lu %lu", &report.state,
+                                   &report.faults, &in_program, &in_kernel) == 4) {
         report.milliseconds = (in_program + in_kernel) * 1000 / (uint64_t)sysconf(_SC_CLK_TCK);
     }
     return report;
@@ -123,9 +124,11 @@ static bool has_other_ready(struct process *process, const struct thread *thread
     return races_have_passed_over(process, thread);
 }
 
-/* Only processor time counts, because a busy machine may delay any thread. */
+/* Only processor time counts, because a busy machine may delay any thread. But even that is longer on a slow machine,
+ * and a run may differ once a thread was preempted. So a thread that touches new pages, unlike one that spins, keeps
+ * its turn for half of the time that it may compute. */
 bool thread_await(struct process *process, struct thread *thread, int *status) {
-    struct report first = {0}, last = {0};
+    struct report first = {0}, last = {0}, last_growth = {0};
     bool has_had_turn = false;
     uint32_t looks = 0;
     for (;;) {
@@ -148,6 +151,7 @@ bool thread_await(struct process *process, struct thread *thread, int *status) {
             return false;
         }
         first = first.state == '\0' ? report : first;
+        last_growth = last.state == '\0' || report.faults != last.faults ? report : last_growth;
         last = report;
         uint64_t used = report.milliseconds - first.milliseconds;
         if (used > process->seconds * UINT64_C(1000)) {
@@ -155,7 +159,8 @@ bool thread_await(struct process *process, struct thread *thread, int *status) {
                          process->seconds);
             return false;
         }
-        if (used >= TURN_MS && !has_had_turn && has_other_ready(process, thread)) {
+        const bool spins = report.milliseconds - last_growth.milliseconds >= TURN_MS;
+        if ((spins || used >= process->seconds * UINT64_C(500)) && !has_had_turn && has_other_ready(process, thread)) {
             has_had_turn = true;
             process->doubts |= PROCESS_WAS_INTERRUPTED;
             syscall(SYS_tgkill, thread->group, thread->id, SIGSTOP);
