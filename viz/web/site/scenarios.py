@@ -56,8 +56,8 @@ class Measured:
 
 
 def runs_in_browser(text: str) -> bool:
-    """In reasonable time, and with the models that a page has."""
-    return re.search(r'"size": "large"|"model": "(libraft|server)"', text) is None
+    """In reasonable time, and with the models that a page has, and without real processes."""
+    return re.search(r'"size": "large"|"model": "(libraft|server)"|"role": "(server|client|test)"', text) is None
 
 
 def questions() -> list[Question]:
