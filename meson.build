@@ -35,6 +35,8 @@ elif cc.get_id() == 'gcc' and get_option('optimization') in ['2', '3'] and get_o
   path_args = ['-flto=auto', '-ffat-lto-objects', '-Wno-ignored-optimization-argument'] # the last is for clang-tidy
   # Code for any x86 processor, but without the string instructions that take long to start on small structs.
   path_args += cc.get_supported_arguments('-mtune=skylake')
+  # These libraries are only linked into programs. Hunts gain 4% from that and from more inlining.
+  path_args += ['-fPIE', '--param=inline-unit-growth=100', '--param=max-inline-insns-auto=60']
   path_link_args = ['-flto', '-flto=auto'] # only the first overrides -fno-lto
   add_project_link_arguments('-fno-lto', language: 'c')
 endif
