@@ -8,6 +8,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 enum { NO_PROCESS = UINT32_MAX };
 
@@ -25,15 +26,22 @@ struct processes {
     uint32_t count;
 };
 
+enum word { TYPE, PROCESS, FUNCTION, VALUE, TXN, INVOKE, OK, FAIL, INFO, READ, WRITE, APPEND, RANGE, WORD_COUNT };
+
+/* Makes the data that a reader would make of the history's text. */
 struct writer {
     const struct cluster *cluster;
     const struct history *history;
-    struct text *out;
+    struct document *document;
+    struct text *out;    /* gets each event as a line; NULL: the document keeps the events */
     bool has_rows;       /* values are single written values, not lists */
     bool doubts_retries; /* a transaction with several attempts is written as one whose outcome is unknown */
-    bool has_times;      /* the judge needs only the order of the events */
-    int64_t *elements;   /* elements of a list, the last one first */
-    uint32_t capacity;
+    value_id words[WORD_COUNT];
+    uint32_t line;       /* number of the event, from 1 */
+    struct datum *stack; /* finished events, and then the elements of the lists that are open */
+    uint32_t count, capacity;
+    int64_t *elements; /* elements of a list, the last one first */
+    uint32_t element_capacity;
 };
 
 /* At the same instant, beginnings sort before ends, because it is unknown whether a transaction saw another that ended
@@ -80,82 +88,134 @@ static uint32_t end(struct processes *processes, const struct history *history, 
     return process;
 }
 
+static void push(struct writer *writer, struct datum datum) {
+    if (writer->count == writer->capacity) {
+        writer->stack = memory_reserve(writer->stack, writer->count, &writer->capacity, sizeof *writer->stack);
+    }
+    datum.line = writer->line;
+    datum.column = 1;
+    writer->stack[writer->count++] = datum;
+}
+
+static void push_value(struct writer *writer, value_id value) {
+    push(writer, (struct datum){.value = value});
+}
+
+static void push_integer(struct writer *writer, int64_t integer) {
+    push_value(writer, values_add_integer(&writer->document->values, integer));
+}
+
+static void push_key(struct writer *writer, uint64_t key) {
+    if (key <= INT64_MAX) {
+        push_integer(writer, (int64_t)key);
+        return;
+    }
+    char text[TEXT_INTEGER_BYTES];
+    size_t length = text_write_unsigned(text, key);
+    push_value(writer, values_add(&writer->document->values, VALUE_KIND_NUMBER, text, length));
+}
+
+/* Replaces the stack's data from `first` on by a list or map of them. */
+static void enclose(struct writer *writer, uint32_t first, enum datum_kind kind) {
+    assert(first <= writer->count);
+    struct datum whole = {.kind = kind, .count = writer->count - first};
+    whole.first = document_add(writer->document, writer->stack + first, whole.count);
+    writer->count = first;
+    push(writer, whole);
+}
+
 static void write_list(struct writer *writer, int64_t list) {
-    uint32_t count = 0;
+    uint32_t count = 0, first = writer->count;
     int64_t element;
     while (cluster_list(writer->cluster, list, &list, &element)) {
-        if (count == writer->capacity) {
-            writer->capacity = writer->capacity == 0 ? 64 : 2 * writer->capacity;
-            writer->elements = memory_resize(writer->elements, writer->capacity, sizeof *writer->elements);
-        }
+        writer->elements = memory_reserve(writer->elements, count, &writer->element_capacity, sizeof *writer->elements);
         writer->elements[count++] = element;
     }
-    text_add(writer->out, "[");
     while (count > 0) {
-        count--;
-        text_add(writer->out, count > 0 ? "%" PRId64 " " : "%" PRId64, writer->elements[count]);
+        push_integer(writer, writer->elements[--count]);
     }
-    text_add(writer->out, "]");
+    enclose(writer, first, DATUM_LIST);
 }
 
 /* A client that found the last row of a range knows that row, and that there was none after it. */
 static void write_range(struct writer *writer, const struct operation_part *asked, const struct operation_part *done) {
-    uint64_t first = (uint64_t)asked->expected + 1, last = asked->key - 1;
-    if (done == NULL) {
-        text_add(writer->out, "[:range [%" PRIu64 " %" PRIu64 "] nil]", first, last);
-    } else if (done->value == 0) {
-        text_add(writer->out, "[:range [%" PRIu64 " %" PRIu64 "] []]", first, last);
+    bool has_row = done != NULL && done->value != 0;
+    uint32_t bounds = writer->count, rows = bounds + 1;
+    if (has_row) {
+        push_integer(writer, done->value);
     } else {
-        text_add(writer->out, "[:range [%" PRId64 " %" PRIu64 "] [[%" PRId64 " %" PRId64 "]]]", done->value, last,
-                 done->value, done->expected);
+        push_key(writer, (uint64_t)asked->expected + 1);
     }
+    push_key(writer, asked->key - 1);
+    enclose(writer, bounds, DATUM_LIST);
+    if (done == NULL) {
+        push_value(writer, VALUE_NIL);
+        return;
+    }
+    if (has_row) {
+        push_integer(writer, done->value);
+        push_integer(writer, done->expected);
+        enclose(writer, rows, DATUM_LIST);
+    }
+    enclose(writer, rows, DATUM_LIST);
 }
 
 static void write_part(struct writer *writer, const struct operation_part *asked, const struct operation_part *done) {
-    static const char *const names[] = {[OP_READ] = "r", [OP_WRITE] = "w", [OP_APPEND] = "append"};
+    static const enum word names[] = {[OP_READ] = READ, [OP_WRITE] = WRITE, [OP_APPEND] = APPEND, [OP_LOWER] = RANGE};
+    push_value(writer, writer->words[names[asked->kind]]);
     if (asked->kind == OP_LOWER) {
         write_range(writer, asked, done);
         return;
     }
-    text_add(writer->out, "[:%s %" PRIu64 " ", names[asked->kind], asked->key);
+    push_key(writer, asked->key);
     if (asked->kind != OP_READ) {
-        text_add(writer->out, "%" PRId64, asked->value);
+        push_integer(writer, asked->value);
     } else if (done != NULL && !writer->has_rows) {
         write_list(writer, done->value);
     } else if (done != NULL && done->value != 0) {
-        text_add(writer->out, "%" PRId64, done->value);
+        push_integer(writer, done->value);
     } else {
-        text_add(writer->out, "nil");
+        push_value(writer, VALUE_NIL);
     }
-    text_add(writer->out, "]");
 }
 
 static void write_parts(struct writer *writer, const struct operation *operation, bool is_done) {
-    uint32_t count, done_count = 0;
+    uint32_t count, done_count = 0, first = writer->count;
     const struct operation_part *asked = cluster_parts(writer->cluster, operation->value, &count);
     const struct operation_part *done = is_done ? cluster_parts(writer->cluster, operation->result, &done_count) : NULL;
     count = is_done && done_count < count ? done_count : count; /* operations without a result were not done */
-    text_add(writer->out, "[");
     for (uint32_t i = 0; i < count; i++) {
-        text_add(writer->out, "%s", i > 0 ? " " : "");
         write_part(writer, &asked[i], is_done ? &done[i] : NULL);
+        enclose(writer, first + i, DATUM_LIST);
     }
-    text_add(writer->out, "]");
+    enclose(writer, first, DATUM_LIST);
 }
 
 static void write_event(struct writer *writer, const struct moment *event, uint32_t process) {
-    static const char *const ends[] = {[OUTCOME_OK] = "ok", [OUTCOME_FAIL] = "fail", [OUTCOME_INFO] = "info"};
+    static const enum word ends[] = {[OUTCOME_OK] = OK, [OUTCOME_FAIL] = FAIL, [OUTCOME_INFO] = INFO};
     const struct operation *operation = &writer->history->operations[event->operation];
     bool is_doubted = writer->doubts_retries && operation->attempts > 1 && operation->outcome == OUTCOME_OK;
     enum outcome outcome = is_doubted ? OUTCOME_INFO : (enum outcome)operation->outcome;
-    bool is_done = event->is_end && outcome == OUTCOME_OK;
-    text_add(writer->out, "{:type :%s, :process %u, :f :txn, :value ", event->is_end ? ends[outcome] : "invoke",
-             process);
-    write_parts(writer, operation, is_done);
-    if (writer->has_times) {
-        text_add(writer->out, ", :time %" PRId64, event->at);
+    value_id type = writer->words[event->is_end ? ends[outcome] : INVOKE];
+    uint32_t first = writer->count;
+    writer->line++;
+    push_value(writer, writer->words[TYPE]);
+    push_value(writer, type);
+    push_value(writer, writer->words[PROCESS]);
+    push_integer(writer, process);
+    push_value(writer, writer->words[FUNCTION]);
+    push_value(writer, writer->words[TXN]);
+    push_value(writer, writer->words[VALUE]);
+    write_parts(writer, operation, event->is_end && outcome == OUTCOME_OK);
+    if (writer->out == NULL) {
+        enclose(writer, first, DATUM_MAP);
+        return;
     }
-    text_add(writer->out, "}\n");
+    text_add(writer->out, "{:type :%s, :process %u, :f :txn, :value ", values_text(&writer->document->values, type),
+             process);
+    datum_write(writer->document, &writer->stack[writer->count - 1], writer->out);
+    text_add(writer->out, ", :time %" PRId64 "}\n", event->at);
+    writer->count = writer->document->count = 0;
 }
 
 /* Whether any client wrote rows or read a range. A workload that only reads single keys finds nothing in either
@@ -175,14 +235,23 @@ static bool has_rows(const struct cluster *cluster, const struct history *histor
     return false;
 }
 
+/* Starts `document`, which the caller frees. */
 static void write_history(const struct cluster *cluster, const struct history *history, uint16_t workload,
-                          bool doubts_retries, bool has_times, struct text *out) {
+                          bool doubts_retries, struct document *document, struct text *out) {
+    static const char *const words[WORD_COUNT] = {
+        [TYPE] = "type",     [PROCESS] = "process", [FUNCTION] = "f", [VALUE] = "value", [TXN] = "txn",
+        [INVOKE] = "invoke", [OK] = "ok",           [FAIL] = "fail",  [INFO] = "info",   [READ] = "r",
+        [WRITE] = "w",       [APPEND] = "append",   [RANGE] = "range"};
     struct writer writer = {.cluster = cluster,
                             .history = history,
+                            .document = document,
                             .out = out,
                             .has_rows = has_rows(cluster, history, workload),
-                            .doubts_retries = doubts_retries,
-                            .has_times = has_times};
+                            .doubts_retries = doubts_retries};
+    document_init(document);
+    for (int i = 0; i < WORD_COUNT; i++) {
+        writer.words[i] = values_add(&document->values, VALUE_KIND_KEYWORD, words[i], strlen(words[i]));
+    }
     uint32_t count, clients = 0;
     struct moment *events = list_events(history, workload, &count);
     for (uint32_t i = 0; i < history->count; i++) {
@@ -198,6 +267,9 @@ static void write_history(const struct cluster *cluster, const struct history *h
         uint32_t process = (events[i].is_end ? end : begin)(&processes, history, events[i].operation);
         write_event(&writer, &events[i], process);
     }
+    document->root_count = writer.count;
+    document->first = document_add(document, writer.stack, writer.count);
+    free(writer.stack);
     free(writer.elements);
     free(processes.free_of);
     free(processes.next);
@@ -207,7 +279,9 @@ static void write_history(const struct cluster *cluster, const struct history *h
 
 void isolation_write(const struct cluster *cluster, const struct history *history, uint16_t workload,
                      struct text *out) {
-    write_history(cluster, history, workload, false, true, out);
+    struct document document;
+    write_history(cluster, history, workload, false, &document, out);
+    document_free(&document);
 }
 
 /* Describes the first anomaly, and names the others. */
@@ -259,19 +333,18 @@ bool isolation_judge(const struct cluster *cluster, const struct history *histor
         .model = has_rows(cluster, history, workload) ? JUDGE_RW_REGISTER : JUDGE_LIST_APPEND, .level = level};
     struct recorded recorded = {0};
     struct read_error error = {0};
-    struct text written = {0};
     /* A dirty read may show an attempt that was rolled back. That says nothing about the order of the one that
      * committed. */
-    write_history(cluster, history, workload, level == LEVEL_READ_UNCOMMITTED, false, &written);
-    bool is_judged = written.length > 0 && recorded_read(&recorded, written.bytes, written.length, &error) &&
-                     judge(&recorded, &options, judgement, &error);
-    if (written.length == 0) {
+    write_history(cluster, history, workload, level == LEVEL_READ_UNCOMMITTED, &recorded.document, NULL);
+    bool is_empty = recorded.document.root_count == 0;
+    bool is_judged =
+        !is_empty && recorded_read_events(&recorded, &error) && judge(&recorded, &options, judgement, &error);
+    if (is_empty) {
         text_add(problem, "there were no transactions");
     } else if (!is_judged) {
         text_add(problem, "cannot judge the history: line %u: %s", error.line, error.text);
     }
     recorded_free(&recorded);
-    text_free(&written);
     return is_judged;
 }
 

@@ -23,7 +23,10 @@ void document_free(struct document *document) {
 uint32_t document_add(struct document *document, const struct datum *data, uint32_t count) {
     uint32_t first = document->count;
     for (uint32_t i = 0; i < count; i++) {
-        document->data = memory_reserve(document->data, document->count, &document->capacity, sizeof *document->data);
+        if (document->count == document->capacity) {
+            document->data =
+                memory_reserve(document->data, document->count, &document->capacity, sizeof *document->data);
+        }
         document->data[document->count++] = data[i];
     }
     return first;
@@ -34,8 +37,6 @@ uint32_t document_add(struct document *document, const struct datum *data, uint3
 static int compare_texts(const void *left, const void *right) {
     return strcmp(*(char *const *)left, *(char *const *)right);
 }
-
-static void write_datum(const struct document *document, const struct datum *datum, struct text *out);
 
 static void write_scalar(const struct values *values, value_id id, struct text *out) {
     const struct value *value = &values->items[id];
@@ -54,10 +55,10 @@ static void write_sorted(const struct document *document, const struct datum *da
     char **parts = memory_new(count, sizeof *parts);
     for (uint32_t i = 0; i < count; i++) {
         struct text part = {0};
-        write_datum(document, datum_at(document, datum, i * stride), &part);
+        datum_write(document, datum_at(document, datum, i * stride), &part);
         if (stride == 2) {
             text_add(&part, " ");
-            write_datum(document, datum_at(document, datum, i * stride + 1), &part);
+            datum_write(document, datum_at(document, datum, i * stride + 1), &part);
         }
         parts[i] = part.bytes;
     }
@@ -72,14 +73,14 @@ static void write_sorted(const struct document *document, const struct datum *da
 }
 
 /* Recursion is as deep as the data are nested: DATUM_MAX_DEPTH at most. */
-static void write_datum(const struct document *document, const struct datum *datum, struct text *out) {
+void datum_write(const struct document *document, const struct datum *datum, struct text *out) {
     if (datum->kind == DATUM_SCALAR) {
         write_scalar(&document->values, datum->value, out);
     } else if (datum->kind == DATUM_LIST) {
         text_add(out, "[");
         for (uint32_t i = 0; i < datum->count; i++) {
             text_add(out, "%s", i > 0 ? " " : "");
-            write_datum(document, datum_at(document, datum, i), out);
+            datum_write(document, datum_at(document, datum, i), out);
         }
         text_add(out, "]");
     } else {
@@ -95,7 +96,7 @@ value_id datum_value(struct document *document, const struct datum *datum) {
         return datum->value;
     }
     struct text text = {0};
-    write_datum(document, datum, &text);
+    datum_write(document, datum, &text);
     value_id value = values_add(&document->values, VALUE_KIND_COMPOSITE, text.bytes, text.length);
     text_free(&text);
     return value;

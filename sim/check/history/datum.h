@@ -6,6 +6,7 @@
 #ifndef SIM_CHECK_HISTORY_DATUM_H
 #define SIM_CHECK_HISTORY_DATUM_H
 
+#include "sim/base/text.h"
 #include "sim/check/history/value.h"
 
 enum { DATUM_MAX_DEPTH = 100 };
@@ -47,6 +48,9 @@ void document_free(struct document *document);
 
 /* Adds adjacent elements and returns the index of the first. */
 uint32_t document_add(struct document *document, const struct datum *data, uint32_t count);
+
+/* Writes EDN. Equal data get equal texts. */
+void datum_write(const struct document *document, const struct datum *datum, struct text *out);
 
 /* The value_id of any datum, composite or not. */
 value_id datum_value(struct document *document, const struct datum *datum);
