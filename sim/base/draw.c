@@ -2,8 +2,12 @@
 
 #include "sim/base/hash.h"
 
+uint64_t draw_purpose_key(uint64_t seed, enum draw_purpose purpose) {
+    return hash_add(hash_mix(seed + DRAW_GOLDEN), (uint64_t)purpose + 1);
+}
+
 inline uint64_t draw_key(uint64_t seed, enum draw_purpose purpose, uint64_t entity) {
-    return hash_add(hash_add(hash_mix(seed + DRAW_GOLDEN), (uint64_t)purpose + 1), entity);
+    return hash_add(draw_purpose_key(seed, purpose), entity);
 }
 
 uint64_t draw_below(struct draw *draw, uint64_t bound) { /* Lemire, Fast random integer generation, 2019 */

@@ -42,6 +42,9 @@ struct draw {
 /* The key of an entity: computed once, when the entity is made. `entity` is a hash of its name. */
 uint64_t draw_key(uint64_t seed, enum draw_purpose purpose, uint64_t entity);
 
+/* The part of draw_key that all entities share, for keys that are not kept: hash_add(result, entity) is the key. */
+uint64_t draw_purpose_key(uint64_t seed, enum draw_purpose purpose);
+
 /* The stream for use number `counter` of the entity with this key. */
 static inline struct draw draw_at(uint64_t key, uint64_t counter) {
     return (struct draw){hash_mix(key + hash_mix(counter + DRAW_GOLDEN))};

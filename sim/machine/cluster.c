@@ -186,6 +186,8 @@ struct cluster *cluster_new(struct world *world, const struct cluster_config *co
     }
     cluster->ports = arena_alloc(arena, cluster->endpoint_count * sizeof *cluster->ports);
     cluster->net.senders = arena_alloc(arena, cluster->endpoint_count * sizeof *cluster->net.senders);
+    cluster->net.loss_key = draw_purpose_key(world_seed(world), DRAW_LOSS);
+    cluster->net.duplicate_key = draw_purpose_key(world_seed(world), DRAW_DUPLICATE);
     paths_init(cluster);
     faults_init(cluster);
     world_on(world, EVENT_DELIVER, on_deliver, cluster);

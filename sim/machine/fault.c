@@ -14,6 +14,10 @@ void faults_init(struct cluster *cluster) {
 
 /* ---- Occurrences ---- */
 
+static bool acts_on_messages(const struct fault_config *config) {
+    return config->kind == FAULT_DEGRADE || fault_kinds[config->kind].stops != NULL;
+}
+
 static struct active_fault *add_active(struct cluster *cluster, uint32_t fault, uint64_t number) {
     const struct fault_config *config = &cluster->config->faults[fault];
     cluster->occurrences = arena_array_reserve(cluster->arena, cluster->occurrences, cluster->occurrence_count,
@@ -26,6 +30,7 @@ static struct active_fault *add_active(struct cluster *cluster, uint32_t fault, 
     cluster->active = arena_array_reserve(cluster->arena, cluster->active, cluster->active_count,
                                           &cluster->active_capacity, sizeof *cluster->active);
     struct active_fault *active = &cluster->active[cluster->active_count++];
+    cluster->link_faults += acts_on_messages(config);
     *active = (struct active_fault){
         .occurrence = cluster->occurrence_count++,
         .config = config,
@@ -44,6 +49,7 @@ static void remove_active(struct cluster *cluster, struct active_fault *active) 
     arena_free(arena, active->groups, cluster->endpoint_count * sizeof *active->groups);
     arena_free(arena, active->ring_sizes, cluster->endpoint_count * sizeof *active->ring_sizes);
     arena_free(arena, active->rings, cluster->endpoint_count * sizeof *active->rings);
+    cluster->link_faults -= acts_on_messages(active->config);
     uint32_t at = (uint32_t)(active - cluster->active);
     for (uint32_t i = at; i + 1 < cluster->active_count; i++) { /* keeps the faults in the order in which they began */
         cluster->active[i] = cluster->active[i + 1];

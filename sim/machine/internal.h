@@ -280,6 +280,7 @@ struct net {
     const struct path_config **type_paths; /* paths by message type; NULL: the type has no settings of its own */
     struct path_config *region_paths;      /* region_count squared */
     struct path_config plain_path;         /* for links with an endpoint outside all regions */
+    uint64_t loss_key, duplicate_key;      /* see draw_purpose_key */
 };
 
 /* ---- Faults ---- */
@@ -397,6 +398,7 @@ struct cluster {
     node_id trigger_ends[2]; /* `ends` of the fault that is beginning, for its targets */
     struct active_fault *active;
     uint32_t active_count, active_capacity;
+    uint32_t link_faults;    /* active faults that act on messages */
     bool *acts_at_client;    /* by system */
     bool any_acts_at_client; /* true if the model of any system runs in its clients (acts_at_client) */
     struct fault_occurrence *occurrences;

@@ -165,12 +165,12 @@ static bool is_local(const struct cluster *cluster, const struct packet *packet,
 
 /* Whether the link loses or duplicates its message `number`. */
 static inline __attribute__((always_inline)) bool happens(const struct cluster *cluster, const struct link *link,
-                                                          enum draw_purpose what, uint64_t number, double chance) {
+                                                          uint64_t purpose_key, uint64_t number, double chance) {
     if (chance <= 0) {
         return false;
     }
     uint64_t name = link_name(cluster, (node_id)(link->key >> 32), (node_id)link->key);
-    struct draw draw = draw_at(world_key(cluster->world, draw_key(world_seed(cluster->world), what, name)), number);
+    struct draw draw = draw_at(world_key(cluster->world, hash_add(purpose_key, name)), number);
     return draw_unit(&draw) < chance;
 }
 
@@ -287,13 +287,13 @@ bool net_loses(struct cluster *cluster, struct link *link, const struct path_con
                uint64_t number, sim_time *arrives) {
     node_id to = (node_id)link->key;
     struct degradation worse = {0};
-    bool is_lost = cluster->active_count > 0 && faults_stop_message(cluster, packet, to, true);
+    bool is_lost = cluster->link_faults > 0 && faults_stop_message(cluster, packet, to, true);
     if (!is_lost) {
-        worse = cluster->active_count > 0 ? faults_degrade(cluster, packet->from, to) : worse;
-        is_lost = happens(cluster, link, DRAW_LOSS, number, 1 - (1 - path->loss) * (1 - worse.loss));
+        worse = cluster->link_faults > 0 ? faults_degrade(cluster, packet->from, to) : worse;
+        is_lost = happens(cluster, link, cluster->net.loss_key, number, 1 - (1 - path->loss) * (1 - worse.loss));
         if (worse.is_any) {
             faults_count_degraded(cluster, packet->from, to,
-                                  is_lost && !happens(cluster, link, DRAW_LOSS, number, path->loss), false);
+                                  is_lost && !happens(cluster, link, cluster->net.loss_key, number, path->loss), false);
         }
     }
     sim_time at = time_add(time_add(world_now(cluster->world), latency_of(cluster, link, path, number)), worse.delay);
@@ -326,15 +326,16 @@ static SELDOM void travel_badly(struct cluster *cluster, node_id to, struct pack
     }
     sim_time now = world_now(cluster->world);
     struct degradation worse = {0};
-    if (cluster->active_count > 0) {
+    if (cluster->link_faults > 0) {
         worse = faults_degrade(cluster, packet->from, to);
     }
-    bool is_doubled = happens(cluster, link, DRAW_DUPLICATE, number, 1 - (1 - path->duplicate) * (1 - worse.duplicate));
-    bool is_lost = happens(cluster, link, DRAW_LOSS, number, 1 - (1 - path->loss) * (1 - worse.loss));
+    bool is_doubled =
+        happens(cluster, link, cluster->net.duplicate_key, number, 1 - (1 - path->duplicate) * (1 - worse.duplicate));
+    bool is_lost = happens(cluster, link, cluster->net.loss_key, number, 1 - (1 - path->loss) * (1 - worse.loss));
     if (worse.is_any) { /* outcomes that the link would have had anyway do not count for the fault */
-        faults_count_degraded(cluster, packet->from, to,
-                              is_lost && !happens(cluster, link, DRAW_LOSS, number, path->loss),
-                              is_doubled && !happens(cluster, link, DRAW_DUPLICATE, number, path->duplicate));
+        faults_count_degraded(
+            cluster, packet->from, to, is_lost && !happens(cluster, link, cluster->net.loss_key, number, path->loss),
+            is_doubled && !happens(cluster, link, cluster->net.duplicate_key, number, path->duplicate));
     }
     if (is_doubled) {
         cluster->traffic[packet->system].messages_duplicated++;
@@ -352,7 +353,7 @@ static SELDOM void travel_badly(struct cluster *cluster, node_id to, struct pack
 /* Sends a message that has just left its sender across the link. */
 static inline void travel(struct cluster *cluster, node_id to, struct packet *packet, struct link *link,
                           const struct path_config *path, uint64_t number) {
-    if (cluster->active_count > 0 || path->loss > 0 || path->duplicate > 0 || path->transport == TRANSPORT_TCP) {
+    if (cluster->link_faults > 0 || path->loss > 0 || path->duplicate > 0 || path->transport == TRANSPORT_TCP) {
         travel_badly(cluster, to, packet, link, path, number);
         return;
     }
@@ -389,7 +390,7 @@ void net_send(struct cluster *cluster, node_id to, struct packet *packet) {
     struct path_config merged;
     const struct path_config *path = path_of(cluster, link, packet->type, &merged);
     uint32_t number = link->messages++; /* counter for the link's draws; no link carries four billion messages */
-    if (cluster->active_count > 0 && path->transport != TRANSPORT_TCP &&
+    if (cluster->link_faults > 0 && path->transport != TRANSPORT_TCP &&
         faults_stop_message(cluster, packet, to, true)) {
         lose(cluster, packet, to);
         return;
@@ -453,7 +454,7 @@ void net_deliver(struct cluster *cluster, const struct event *event) {
         return;
     }
     if ((!is_client && !cluster->nodes[to].is_up) ||
-        (cluster->active_count > 0 && !is_near && (event->flags & IS_RECEIVED) == 0 &&
+        (cluster->link_faults > 0 && !is_near && (event->flags & IS_RECEIVED) == 0 &&
          faults_stop_message(cluster, packet, to, false))) {
         refuse_packet(cluster, to, packet, is_near);
         return;

@@ -224,7 +224,7 @@ void tcp_arrive(struct cluster *cluster, const struct event *event) {
         end_connection(cluster, link);
         return;
     }
-    if (cluster->active_count > 0 && faults_stop_message(cluster, segment->packet, event->node, false)) {
+    if (cluster->link_faults > 0 && faults_stop_message(cluster, segment->packet, event->node, false)) {
         segment->is_lost = true;
         if (is_first) {
             connection->later = 0;

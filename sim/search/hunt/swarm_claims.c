@@ -96,16 +96,15 @@ static bool is_claimed(const struct swarm *swarm, const struct scenario *draft, 
     if (!stands(draft, system, claim)) {
         return false;
     }
-    uint32_t borne = swarm_kinds_borne(claim);
     bool is_of_wanted = swarm->wanted != NULL && system == 0;
-    if (is_of_wanted && (swarm_kinds_borne(swarm->wanted) & ~borne) != 0) {
+    if (is_of_wanted && (swarm_kinds_borne(swarm->wanted) & ~swarm_kinds_borne(claim)) != 0) {
         return false;
     }
     struct draw draw = swarm_topic(swarm, claim->faults);
     if (claim == swarm->wanted || swarm_chance(&draw, 0.5)) {
         return true;
     }
-    return (faults_of_claims(draft, system) & ~borne) == 0;
+    return (faults_of_claims(draft, system) & ~swarm_kinds_borne(claim)) == 0;
 }
 
 /* Faults that can hit any machine. */
@@ -122,8 +121,12 @@ static uint32_t common_kinds(void) {
 static uint32_t tolerated_by(const struct swarm *swarm, const struct scenario *draft, uint32_t system) {
     const struct model *model = draft->systems[system].model;
     uint32_t all = UINT32_MAX;
+    const char *last = NULL; /* most claims have the same list, which need not be read again */
     for (const struct claim *claim = model->claims; claim != NULL && claim->check != NULL; claim++) {
-        all &= is_claimed(swarm, draft, system, claim) ? swarm_kinds_borne(claim) : UINT32_MAX;
+        if (claim->faults != last && is_claimed(swarm, draft, system, claim)) {
+            all &= swarm_kinds_borne(claim);
+            last = claim->faults;
+        }
     }
     return all == UINT32_MAX ? common_kinds() : all;
 }
