@@ -1071,7 +1071,7 @@ struct run_plan {
  *   abilities      has_leader, has_versions, has_lifetimes, has_groups, has_fences, is_spread, is_single,
  *                  has_small_values, has_bounds, has_offsets, starts_empty, notices_closed
  *   other systems  uses, check_use, check_used, companions, home
- *   views          inspect, peek, siblings, holds, member, writes, id_text, usage, looks_in
+ *   views          inspect, peek, siblings, holds, member, writes, id_text, usage
  *   exploration    digest, ignores, has_equal_nodes
  *
  * C++ initialises members in the order of their declaration, so their order must not change: add new ones at the
@@ -1219,8 +1219,7 @@ struct model {
      * the process exits. Requests still arrive meanwhile. NULL: a node of a model with a leader exits at once; any
      * other node refuses new requests, and exits when it has replied to the earlier ones. */
     bool (*stop)(struct node *node, void *state);
-    /* Only for speed: the table in which this node will look up the key of most requests. The entry is brought into
-     * the processor's cache while a request travels. The handler may be NULL. */
+    /* Never called. It stays so that older plug-ins compile. */
     const struct node_table *(*looks_in)(const void *state);
     /* A request gets a core, and its service time begins; `request` is called when that is over. A database takes its
      * snapshot here. The handler must send nothing. It may be NULL, and is not called without a service time. */

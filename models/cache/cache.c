@@ -159,10 +159,6 @@ static bool peek(const void *state, uint64_t key, int64_t *value) {
     return dirty != NULL;
 }
 
-static const struct node_table *looks_in(const void *state) {
-    return &((const struct cache *)state)->held.entries;
-}
-
 /* ---- Description ---- */
 
 static const struct message_type messages[] = {
@@ -221,6 +217,5 @@ const struct model cache_model = {
     .timer = on_timer,
     .inspect = inspect,
     .peek = peek,
-    .looks_in = looks_in,
     .uses = uses,
 };

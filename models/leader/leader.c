@@ -185,10 +185,6 @@ static void usage(const void *state, const void *given,
     }
 }
 
-static const struct node_table *looks_in(const void *state) {
-    return &((const struct leader_node *)state)->state.values;
-}
-
 /* Every node should hold all keys. */
 static bool peek(const void *state, uint64_t key, int64_t *value) {
     const struct leader_node *ld = state;
@@ -284,7 +280,6 @@ const struct model leader_model = {
     .disk_done = on_disk_done,
     .inspect = inspect,
     .peek = peek,
-    .looks_in = looks_in,
     .writes = tell_writes,
     .uses = uses,
     .check_use = leader_check_use,

@@ -569,9 +569,6 @@ void disk_reads_go_on(struct node *node);          /* after a stall */
 void disk_reads_change_pace(struct node *node, double factor);
 void disk_reads_forget(struct node *node);
 
-/* table.c */
-void table_fetch(const struct node_table *table, uint64_t key); /* brings the key's entry into the cache, most times */
-
 /* stored.c */
 uint32_t stored_bytes_at_start(const struct cluster *cluster, uint64_t key); /* 0: no value */
 

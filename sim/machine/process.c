@@ -99,10 +99,6 @@ void cluster_send_request(struct cluster *cluster, node_id to, struct request *b
     if (cluster->calls.bucket_count > 0) { /* for process_accept */
         __builtin_prefetch(bucket_of(&cluster->calls, packet->from, begun->call));
     }
-    const struct node *node = &cluster->nodes[to];
-    if (node->system->model->looks_in != NULL && node->state != NULL) {
-        table_fetch(node->system->model->looks_in(node->state), begun->key);
-    }
     net_send(cluster, to, packet);
 }
 

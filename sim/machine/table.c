@@ -58,16 +58,6 @@ void *node_table_find(const struct node_table *table, uint64_t key) {
     return place == 0 ? NULL : entry_at(table, number_in(table, place));
 }
 
-/* Tries only the key's first place, so that the processor need not wait for it. A small table is in the cache. */
-void table_fetch(const struct node_table *table, uint64_t key) {
-    if (table->count > NEVER_SHRINKS) {
-        uint32_t number = number_in(table, table->places[first_place(table, table_hash(key))]);
-        const char *entry = entry_at(table, number < table->count ? number : 0);
-        __builtin_prefetch(entry);
-        __builtin_prefetch(entry + table->entry_bytes - 1);
-    }
-}
-
 /* The size of the index for one more entry. */
 static uint32_t places_needed(const struct node_table *table) {
     uint32_t places = table->place_count;
