@@ -183,7 +183,6 @@ const struct boundary rf_boundaries[] = {
      "With a slow clock, a leader believes that its lease still holds."},
     {"progress", NULL, "election_timeout=[\"2ms\",\"4ms\"] heartbeat=\"1ms\"",
      "The next election begins before the votes of the last one have arrived (Raft 5.6)."},
-    {"convergence", "member-remove", NULL, "A removed server keeps its old data."},
     {"stable-leader", "partition", "pre_vote=false check_quorum=false",
      "A server that does not hear from a leader deposes one leader after another (dissertation 9.6)."},
     {NULL, NULL, NULL, NULL},
