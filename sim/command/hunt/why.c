@@ -246,6 +246,9 @@ static enum exit_status find(const struct scenario *scenario, const struct turni
         fprintf(arguments->json ? stderr : stdout, "--for ended the search after %u of about %d moments\n",
                 turning->count, TURNING_USUAL_MOMENTS);
     }
+    if (turning->count == 0 && (arguments->png != NULL || arguments->svg != NULL)) {
+        fprintf(stderr, "spacelike why: no picture is written, because no moment of a failure was tried\n");
+    }
     if (stopped != 0) {
         tell_stop(turning);
     } else if (turning->count > 0 && !show_run(scenario, turning, arguments)) {
