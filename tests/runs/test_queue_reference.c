@@ -32,6 +32,10 @@ static int check_entry(const char *path, const struct stat *status, int type, st
     struct scenario_options options = {.models = &models};
     struct text errors = {0};
     struct scenario *scenario = scenario_read(path, &options, &errors);
+    if (scenario != NULL && scenario_has_programs(scenario)) { /* only the command can start them */
+        scenario_free(scenario);
+        return 0;
+    }
     uint64_t ladder = 0, heap = 1, events[2] = {0};
     if (scenario != NULL) {
         ladder = hash_of(scenario, false, &events[0]);

@@ -142,7 +142,7 @@ static void check_scenario(const char *path) {
     struct scenario *scenario = scenario_read(path, &options, &errors);
     if (scenario == NULL) {
         report_case(path, "is read", &errors);
-    } else {
+    } else if (!scenario_has_programs(scenario)) { /* only the command can start programs */
         struct run_options run_options = {0};
         struct run *run = run_prepare(scenario, &run_options);
         struct stage_log *log = stage_log_new(run);
