@@ -191,13 +191,12 @@ static void compare(const struct facts *with, const struct facts *without, struc
     }
 }
 
-/* Notes the receiver's facts after the step, and returns how many branches from there fail. */
-static uint32_t count_failures(struct search *search, struct suspects suspects, bool drops, struct facts *facts) {
-    struct run *run = run_past(search, suspects, drops);
+/* Notes the receiver's facts after the step, and returns how many branches from there fail. Frees the run. */
+static uint32_t count_failures(struct search *search, struct run *run, node_id receiver, struct facts *facts) {
     *facts = (struct facts){
         .inspector = {.number = take_number, .text = take_text, .node = take_node, .members = take_members},
         .cluster = run->cluster,
-        .node = suspects.items[0].to};
+        .node = receiver};
     cluster_inspect(run->cluster, facts->node, &facts->inspector);
     struct snapshot *snapshot = run_save(run, NULL);
     uint32_t failures = 0;
@@ -211,19 +210,19 @@ static uint32_t count_failures(struct search *search, struct suspects suspects, 
     return failures;
 }
 
-static bool describe(struct search *search, const struct cluster *names, struct suspects suspects,
-                     struct late_step *step) {
+static bool describe(struct search *search, struct suspects suspects, struct late_step *step) {
     const struct late_message *last = &suspects.items[suspects.count - 1];
     struct facts with, without;
     *step = (struct late_step){
         .count = suspects.count, .sent = last->sent, .handled = last->handled, .lateness = last->lateness};
-    step->fail_with = count_failures(search, suspects, false, &with);
+    struct run *run = run_past(search, suspects, false);
+    snprintf(step->node, sizeof step->node, "%s", cluster_name(run->cluster, last->to));
+    snprintf(step->sender, sizeof step->sender, "%s", cluster_name(run->cluster, last->from));
+    step->fail_with = count_failures(search, run, last->to, &with);
     if (step->fail_with < LEAST_FAILURES) {
         return false;
     }
-    step->fail_without = count_failures(search, suspects, true, &without);
-    snprintf(step->node, sizeof step->node, "%s", cluster_name(names, last->to));
-    snprintf(step->sender, sizeof step->sender, "%s", cluster_name(names, last->from));
+    step->fail_without = count_failures(search, run_past(search, suspects, true), last->to, &without);
     memcpy(step->message, last->type, sizeof step->message);
     compare(&with, &without, step);
     return step->fail_without * LEAST_FAILURES <= step->fail_with;
@@ -266,8 +265,9 @@ static int search_steps(void *context, uint64_t task, struct worker_parts *parts
     struct run *listed = begin_run(search);
     const uint64_t most = MOST_EVENTS / LEAST_RUNS;
     struct late_list list = late_list_of(listed, most);
-    const struct trial trial =
-        world_events(listed->world) < most ? trial_of(&search->scenario, TRIAL_CHECKER_STEPS) : (struct trial){0};
+    const bool is_short = world_events(listed->world) < most;
+    run_free(listed); /* WebAssembly has no room for it beside a run with snapshots */
+    const struct trial trial = is_short ? trial_of(&search->scenario, TRIAL_CHECKER_STEPS) : (struct trial){0};
     const bool has_failed = trial.fingerprint.text[0] != '\0' && trial.expectation < 0;
     while (list.count > 0 && (!has_failed || list.items[list.count - 1].handled > trial.failed_at)) {
         list.count--;
@@ -280,14 +280,13 @@ static int search_steps(void *context, uint64_t task, struct worker_parts *parts
     for (uint32_t found = 0; list.count > 0 && found < LATE_MOST_STEPS;) {
         const struct suspects needed = narrow(search, take_last_kind(&list, taken));
         struct late_step step;
-        if (needed.count > 0 && describe(search, listed->cluster, needed, &step)) {
+        if (needed.count > 0 && describe(search, needed, &step)) {
             worker_part(parts, (const char *)&step, sizeof step);
             found++;
         }
     }
     free(taken);
     free(list.items);
-    run_free(listed);
     return 0;
 }
 
