@@ -114,7 +114,11 @@ class Walk {
     /** Makes an edit, and answers its question if it asks one. */
     async step() {
         for (let tries = 0; !await this.tryEdit(); tries++) if (tries === MOST_TRIES) throw new Error('the page offers nothing');
-        if (this.draw(5) > 0) await this.press(await this.any('.menu button'));
+        const answer = this.draw(5) > 0 && await this.any('.menu button');
+        if (answer) {
+            await trace(this.page); /* a run under way repeats the words of the edit, which would pass for those of the answer */
+            await this.press(answer);
+        }
         await this.page.keyboard.press('Escape');
     }
 
