@@ -46,6 +46,11 @@ def lacks_libraft(program):
     return "lacks the library" in subprocess.run([program, "validate", scenario], capture_output=True, text=True, check=False).stderr
 
 
+def lacks_window(program):
+    """Whether the program was built without the optional library SDL2."""
+    return "without SDL2" in subprocess.run([program, "view", "no such file.json"], capture_output=True, text=True, check=False).stderr
+
+
 def is_sanitized(program):
     """Whether the build of a program has sanitizers: they report crashes in their own way."""
     options = json.loads((Path(program).resolve().parents[2] / "meson-info" / "intro-buildoptions.json").read_text())
