@@ -321,7 +321,6 @@ sim_time clock_after_look(sim_time moved) {
 }
 
 void clocks_set(struct process *process) {
-    clocks_fetch(process);
     for (uint32_t i = 0; i < process->space_count; i++) {
         struct shared_page *page = process->spaces[i].page;
         if (page != NULL) {
@@ -334,11 +333,11 @@ void clocks_set(struct process *process) {
 }
 
 void clocks_fetch(struct process *process) {
-    for (uint32_t i = 0; process->is_clock_stale && i < process->space_count; i++) {
+    for (uint32_t i = 0; i < process->space_count; i++) {
         const struct shared_page *page = process->spaces[i].page;
         if (page != NULL && page->moved > process->moved) {
             process->moved = page->moved;
         }
     }
-    process->is_clock_stale = false;
+    clocks_set(process);
 }

@@ -173,7 +173,6 @@ bool counter_read(struct process *process, const struct thread *thread, int sign
     if (!is_long && code[1] != 0x31) {
         return false;
     }
-    clocks_fetch(process);
     process->moved = clock_after_look(process->moved);
     clocks_set(process);
     uint64_t count = (uint64_t)(process->now + process->moved + MONOTONIC_START);

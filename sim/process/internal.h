@@ -165,10 +165,9 @@ struct process {
     pid_t first; /* the program's first process; when it ends, all its other processes end too */
     int input, input_end, output;
     uint64_t turns;
-    sim_time now, wall;  /* as given to process_run */
-    bool is_clock_stale; /* a thread has run since `moved` was read */
-    sim_time moved;      /* how far clock reads have moved the clock beyond `now` */
-    struct text unread;  /* input lines not yet delivered, from `input_at` on */
+    sim_time now, wall; /* as given to process_run */
+    sim_time moved;     /* how far clock reads have moved the clock beyond `now` */
+    struct text unread; /* input lines not yet delivered, from `input_at` on */
     size_t input_at;
     struct text said; /* its output, from `said_at` on */
     size_t said_at;
@@ -380,8 +379,9 @@ void timers_forget(struct process *process, pid_t group, bool has_ended);
 
 /* clock.c */
 bool clock_install(struct process *process, struct thread *thread, struct address_space *space);
-void clocks_set(struct process *process);   /* call it before threads run */
-void clocks_fetch(struct process *process); /* updates `moved`, if a thread has run */
+void clocks_set(struct process *process); /* call it before threads run */
+/* Call it after a thread has run. It updates `moved`, and the clocks of the other processes. */
+void clocks_fetch(struct process *process);
 /* The value of `moved` after one more clock read. Each read adds a nanosecond at first, and much more after thousands
  * of reads, so that a loop that polls the clock soon reaches its deadline. */
 sim_time clock_after_look(sim_time moved);

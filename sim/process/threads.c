@@ -96,10 +96,10 @@ static void run_thread(struct process *process, pid_t id) {
         thread_resume(thread, signal);
         bool has_stopped = thread_await(process, thread, &status);
         shortcuts_notice(process, thread->group);
+        clocks_fetch(process); /* before the stop is handled, because exit and exec close the page */
         if (!has_stopped) {
             return;
         }
-        process->is_clock_stale = true;
         id = stop_handle(process, id, status);
     }
 }
@@ -125,6 +125,7 @@ static bool collect_returned(struct process *process) {
             (waitpid(id, &status, __WALL | WNOHANG) == id ||
              (!thread_sleeps(thread->id) && thread_await(process, thread, &status)))) {
             thread->state = THREAD_READY;
+            clocks_fetch(process);
             run_thread(process, stop_handle(process, id, status));
             return true;
         }

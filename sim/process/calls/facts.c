@@ -3,6 +3,7 @@
 #define _GNU_SOURCE
 #include "sim/process/calls/calls.h"
 
+#include "sim/process/machine.h"
 #include "sim/process/server/volume.h"
 
 #include <errno.h>
@@ -119,13 +120,27 @@ static void add_network_file(const struct host *host, const char *name, struct t
     }
 }
 
+/* Runtimes read the mounts to find the limits of their control group. The real mounts have numbers that depend on other
+ * processes, and even the length of a line changes where a runtime puts its objects. */
+static void add_process_file(const struct process *process, const struct address_space *space, const char *name,
+                             struct text *text) {
+    if (strcmp(name, "/stat") == 0) {
+        add_status(process, space, text);
+    } else if (strcmp(name, "/mountinfo") == 0) {
+        text_add(text, "1 1 %d:0 / / rw - ext4 /dev/root rw\n", VOLUME_MAJOR);
+    } else if (strcmp(name, "/cgroup") == 0) {
+        text_add(text, "0::/\n");
+    }
+}
+
 bool fact_file(struct process *process, const struct thread *thread, const char *name, struct text *text) {
+    static const char self[] = "/proc/self";
     const char *rest;
     const struct address_space *space = space_of_name(process, name, &rest);
-    if (space != NULL && strcmp(rest, "/stat") == 0) {
-        add_status(process, space, text);
-    } else if (strcmp(name, "/proc/self/stat") == 0) {
-        add_status(process, space_of(process, thread->group), text);
+    if (space != NULL) {
+        add_process_file(process, space, rest, text);
+    } else if (path_is_inside(name, self)) {
+        add_process_file(process, space_of(process, thread->group), name + strlen(self), text);
     } else {
         add_machine_file(process, name, text);
     }

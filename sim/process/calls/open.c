@@ -30,19 +30,21 @@ static void rename_to(const struct process *process, const struct thread *thread
 /* ---- Reading ---- */
 
 /* The program gets a file of ours, which has no name afterwards. */
-static enum call_result open_text(const struct process *process, const struct thread *thread, struct opening *opening,
+static enum call_result open_text(struct process *process, const struct thread *thread, struct opening *opening,
                                   const struct text *text) {
     static const char name[] = "/run/.replaced";
     char path[PATH_MAX];
+    struct stat status;
     if (process->namespaces.has_mounts) {
         snprintf(path, sizeof path, "%s" MACHINE_MEMORY_FOLDER "%s", process->machine, name);
     } else {
         snprintf(path, sizeof path, "%s/.replaced", process->folder);
     }
     FILE *file = fopen(path, "wbe");
-    if (file == NULL || (fputs(text->bytes, file) >= 0) + (fclose(file) == 0) != 2) {
+    if (file == NULL || (fputs(text->bytes, file) >= 0) + (fclose(file) == 0) != 2 || stat(path, &status) != 0) {
         return syscall_answer(thread, -EIO);
     }
+    stamp_change(process, &status, STAMP_NEW); /* it may have the inode number of a deleted file */
     rename_to(process, thread, opening, process->namespaces.has_mounts ? name : path);
     syscall_make(thread, &opening->registers);
     unlink(path);

@@ -86,8 +86,7 @@ static ino_t number_of(const struct inode *inode) {
 /* The volume shares its real device with the node's /dev/shm. If MariaDB saw that, it would take its log to be in
  * persistent memory, and never sync it. */
 static void put_on_disk(const struct inode *inode, struct stat *status) {
-    enum { LOCAL_MAJOR = 60 }; /* Linux gives it to no driver: Documentation/admin-guide/devices.txt */
-    status->st_dev = makedev(LOCAL_MAJOR, 0);
+    status->st_dev = makedev(VOLUME_MAJOR, 0);
     status->st_ino = number_of(inode);
     status->st_blksize = VOLUME_PAGE;
 }

@@ -11,7 +11,6 @@
 /* ---- Clocks ---- */
 
 sim_time clocks_now(struct process *process) {
-    clocks_fetch(process);
     return process->now + process->moved;
 }
 
@@ -123,7 +122,6 @@ void time_tell(struct process *process, const struct thread *thread) {
 }
 
 enum call_result time_look(struct process *process, struct thread *thread) {
-    clocks_fetch(process);
     if (process->moved >= CLOCK_MOST) {
         return syscall_wait(thread, clocks_now(process));
     }

@@ -11,6 +11,7 @@
 #include <sys/stat.h>
 
 enum { VOLUME_PAGE = 4096 };
+enum { VOLUME_MAJOR = 60 }; /* of its device; Linux gives it to no driver: Documentation/admin-guide/devices.txt */
 #define VOLUME_END (INT64_C(1) << 62) /* beyond the end of any file */
 
 /* A file, folder or symbolic link. */
