@@ -44,6 +44,7 @@ struct thread {
     bool is_woken;     /* another thread has made this waiting thread's condition true */
     bool is_repeated;  /* the call was tried and found nothing, so it keeps waiting with the same timeout */
     bool is_resting;   /* before its call, which it repeats afterwards (syscall_postpone) */
+    bool is_idle;      /* it waits only because it has polled too often */
     bool is_like_last; /* its last call that stopped was the same */
     bool is_signalled; /* a signal has arrived during the call */
     bool goes_first;   /* it must take a signal before another thread does */

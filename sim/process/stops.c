@@ -191,6 +191,7 @@ static bool take_signal(struct process *process, struct thread *thread, int sign
     if (signal == SIGSTOP) {             /* ours */
         thread->turn = process->turns++; /* moves the thread to the back of the queue */
         races_release(process);
+        threads_wake_idle(process);
         return false;
     }
     if (((signal == SIGTRAP || signal == SIGSEGV) && counter_read(process, thread, signal)) ||

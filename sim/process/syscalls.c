@@ -157,6 +157,7 @@ enum call_result syscall_find_nothing(struct process *process, struct thread *th
     sim_time sleep = has_only_polled ? 2 * process->idle_slept : idle_sleep;
     process->idle_slept = sleep < longest_idle_sleep ? sleep : longest_idle_sleep;
     process->idle_turn = process->turns;
+    thread->is_idle = true;
     return syscall_wait(thread, clocks_after(process, process->idle_slept));
 }
 
@@ -224,7 +225,7 @@ enum call_result syscall_begin(struct process *process, struct thread *thread) {
     thread->is_on_wall = thread->is_on_wall && thread->is_repeated;
     thread->call = (long)registers->orig_rax;
     thread->moved = 0;
-    thread->is_made = false;
+    thread->is_made = thread->is_idle = false;
     thread->retry = RETRY_NEVER;
     process->progress += !thread->is_repeated;
     terminals_settle(process);

@@ -60,6 +60,22 @@ bool thread_is_ready(const struct thread *thread) {
     return thread->state == THREAD_READY && !thread->is_stopped;
 }
 
+bool thread_is_idle(const struct thread *thread) {
+    return thread->state == THREAD_WAITING && thread->is_idle && !thread->is_stopped;
+}
+
+void threads_wake_idle(struct process *process) {
+    for (uint32_t i = 0; i < process->thread_count; i++) {
+        struct thread *thread = &process->threads[i];
+        if (thread_is_idle(thread)) {
+            thread->until = 0;
+            if (syscall_end(process, thread)) {
+                thread->state = THREAD_READY;
+            }
+        }
+    }
+}
+
 void threads_kill(struct process *process) {
     waiting_begin(process);
     for (uint32_t i = 0; i < process->thread_count; i++) {

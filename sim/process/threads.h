@@ -6,6 +6,9 @@
 #include "sim/process/internal.h"
 
 /* threads.c */
+bool thread_is_idle(const struct thread *thread);
+/* No time passes while a thread spins, so the threads that were put to sleep for polling have to be woken. */
+void threads_wake_idle(struct process *process);
 void thread_remove(struct process *process, pid_t id);
 bool thread_is_ready(const struct thread *thread);
 

@@ -117,7 +117,8 @@ void thread_await_end(pid_t id, int *status) {
 
 static bool has_other_ready(struct process *process, const struct thread *thread) {
     for (uint32_t i = 0; i < process->thread_count; i++) {
-        if (thread_is_ready(&process->threads[i]) && &process->threads[i] != thread) {
+        const struct thread *other = &process->threads[i];
+        if (other != thread && (thread_is_ready(other) || thread_is_idle(other))) {
             return true;
         }
     }
