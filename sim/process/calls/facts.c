@@ -141,6 +141,8 @@ bool fact_file(struct process *process, const struct thread *thread, const char 
         add_process_file(process, space, rest, text);
     } else if (path_is_inside(name, self)) {
         add_process_file(process, space_of(process, thread->group), name + strlen(self), text);
+    } else if (strcmp(name, "/proc/thread-self/mountinfo") == 0) {
+        add_process_file(process, space_of(process, thread->group), "/mountinfo", text);
     } else {
         add_machine_file(process, name, text);
     }
