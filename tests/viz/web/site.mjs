@@ -45,10 +45,10 @@ async function visitFront(name, device) {
     await look('topic');
     expect(`${name}: a question has its number`, await page.textContent('main li a'), /^\d+ msHow long/);
     await press(page.locator('main li a'));
-    await trace(page);
+    const ofQuestion = await trace(page);
     expect(`${name}: and does not ask for it then`, `${await page.isVisible('#guess')} ${await page.isVisible('#answer')}`, 'false true');
     await press(page.getByRole('link', { name: 'Design', exact: true }));
-    await trace(page);
+    await trace(page, ofQuestion); /* a tap may end before its page is left */
     await look('design');
     await page.close();
 }
