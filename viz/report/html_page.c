@@ -1,5 +1,6 @@
 #include "viz/report/html_page.h"
 
+#include "sim/process/commands/commands.h"
 #include "viz/canvas/canvas_internal.h"
 #include "viz/canvas/theme.h"
 
@@ -176,12 +177,24 @@ void page_head(struct text *out, const char *title, const char *question, const 
     }
 }
 
+static void add_images(struct text *out) {
+    struct text lines = {0};
+    commands_add_images(&lines, "", "\n");
+    if (lines.length > 0) {
+        text_add(out, "<p>The images, with their digests:</p>\n");
+        page_pre(out, lines.bytes, lines.length);
+    }
+    text_free(&lines);
+}
+
 void page_origin(struct text *out, const struct page_origin *origin, const char *more) {
     char wall[AXIS_LABEL_BYTES];
     text_add(out, "<p>To repeat this:</p>\n<pre>");
     page_text(out, origin->folder != NULL ? origin->folder : "");
     page_text(out, origin->command);
-    text_add(out, "</pre>\n<p class=\"faint\">");
+    text_add(out, "</pre>\n");
+    add_images(out);
+    text_add(out, "<p class=\"faint\">");
     page_text(out, more);
     text_add(out, "%sspacelike %s, ", more[0] != '\0' ? ", " : "", origin->version);
     page_text(out, origin->build);

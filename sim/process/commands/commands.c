@@ -251,7 +251,7 @@ void command_plan_server(const struct command_line *command, struct process_plan
 const struct image *commands_next_image(size_t *index, const char **system) {
     while (*index < known.count) {
         const size_t at = (*index)++;
-        if (image_of(&known.commands[at].settings) != NULL) {
+        if (known.is_asked[at] && image_of(&known.commands[at].settings) != NULL) {
             *system = known.systems[at];
             return image_of(&known.commands[at].settings);
         }
