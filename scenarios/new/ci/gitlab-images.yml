@@ -4,16 +4,16 @@ spacelike:
   image: buildpack-deps:bookworm-scm # Debian 12 with git
   variables:
     SPACELIKE: https://gitlab.com/OWNER/spacelike.git # the repository that has Spacelike
-    SPACELIKE_CACHE: .spacelike-cache # only the first job builds the program
+    SPACELIKE_CACHE: .spacelike-cache # keeps the program, the images, and the layers of builds
     SEEDS: "20" # for each scenario
-    BUILDAH_ISOLATION: chroot # buildah needs each FROM with its registry, or an entry in /etc/containers/registries.conf
+    BUILDAH_ISOLATION: chroot # podman needs each FROM with its registry, or an entry in /etc/containers/registries.conf
     STORAGE_DRIVER: vfs
   cache:
     key: spacelike
     paths: [.spacelike-cache]
     when: always
   script:
-    - apt-get update && apt-get install -y --no-install-recommends buildah skopeo libarchive13
+    - apt-get update && apt-get install -y --no-install-recommends podman skopeo libarchive13
     # The cache must be no part of a build, and a node's layers cannot lie on the job's own overlay.
     - export TMPDIR="$(mktemp -d -p "$CI_BUILDS_DIR")" && mkdir -p .spacelike-cache && mv .spacelike-cache "$TMPDIR/cache"
     - XDG_CACHE_HOME="$TMPDIR/cache" sh sim/install.sh

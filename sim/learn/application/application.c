@@ -213,7 +213,8 @@ static void mark_shared_volumes(struct translation *translation, struct containe
 static void mark_downloads(struct translation *translation, struct container *container) {
     static const char *const steps[] = {"npm install", "npm ci", "yarn install", "pip install", "bundle install"};
     for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
-        if (strstr(container->line, steps[i]) != NULL) {
+        const bool is_installed = container->has_libraries && text_has_word(steps[i], "npm");
+        if (!is_installed && strstr(container->line, steps[i]) != NULL) {
             container_mark(translation, container, "what \"%s\" downloads, because a node has no internet", steps[i]);
         }
     }
@@ -264,6 +265,7 @@ static void translate(struct translation *translation, const struct manifests *m
         }
         if (container->context != NULL) {
             dockerfile_read(translation, container);
+            container_mark_unset(translation, container, container);
         }
         launch_choose(translation, container);
     }
@@ -274,6 +276,7 @@ static void translate(struct translation *translation, const struct manifests *m
             order(translation, container);
             add_aliases(translation, container);
             mark_shared_volumes(translation, container);
+            images_add_libraries(translation, container);
             mark_downloads(translation, container);
             result->systems++;
             result->tests += waits_for_all(container) && !container->has_no_verdict;

@@ -93,3 +93,13 @@ void container_mark(struct translation *translation, struct container *container
         word_array_add(translation, &container->marks, arena_text(translation->arena, mark));
     }
 }
+
+void container_mark_unset(struct translation *translation, struct container *container, const struct container *built) {
+    const struct named_texts *unset = &container->service->unset;
+    for (uint32_t i = 0; i < unset->count; i++) {
+        if (reading_find(&built->environment, unset->items[i].name) != NULL) {
+            container_mark(translation, container, "the removal of %.60s, which keeps the Dockerfile's value",
+                           unset->items[i].name);
+        }
+    }
+}

@@ -50,7 +50,9 @@ struct container {
     const char *build;                  /* the words that build its image; NULL: none */
     const char *writable;               /* the folder of which it gets a view; NULL: none */
     struct word_array after, aliases;
-    bool is_product; /* it is a well-known server, and not the user's own code */
+    bool is_product;    /* it is a well-known server, and not the user's own code */
+    bool has_npm;       /* its image is, or is built on, that of Node */
+    bool has_libraries; /* install.sh adds those of npm to its image */
 };
 
 struct translation {
@@ -78,6 +80,9 @@ struct word_array word_array_for_shell(struct translation *translation, const ch
 __attribute__((format(printf, 3, 4))) void container_mark(struct translation *translation, struct container *container,
                                                           const char *format, ...);
 
+/* Compose removes a variable of the Dockerfile, which `built` has, if the service names it without a value. */
+void container_mark_unset(struct translation *translation, struct container *container, const struct container *built);
+
 /* ---- mounts.c ---- */
 
 /* The absolute path of `path` as seen from the absolute `folder`, without "." and "..". */
@@ -104,6 +109,7 @@ void service_files_read(struct translation *translation, const struct definition
                         struct container *container);
 void dockerfile_read(struct translation *translation, struct container *container); /* Compose's keys take precedence */
 void images_choose(struct translation *translation, struct container *container);
+void images_add_libraries(struct translation *translation, struct container *container); /* after all are chosen */
 void launch_choose(struct translation *translation, struct container *container);
 void launch_add_packages(struct translation *translation, const char *packages);
 void launch_add_step(struct translation *translation, const char *step); /* to install.sh, once */

@@ -1,6 +1,8 @@
 /* Lets a service run its own image: the image's name, how install.sh gets it, its mounts, and when it is ready. */
 #include "sim/base/hash.h"
 #include "sim/base/shell.h"
+#include "sim/format/file.h"
+#include "sim/format/json.h"
 #include "sim/learn/application/container.h"
 
 #include <ctype.h>
@@ -41,6 +43,16 @@ static const char *build_words(struct translation *translation, const struct con
     return translation_keep(translation, &words);
 }
 
+static const char *name_in_project(struct translation *translation, const char *part) {
+    const char *project = variables_get(translation->state, "COMPOSE_PROJECT_NAME");
+    char *name =
+        arena_format(translation->arena, "%s-%s", project != NULL && project[0] != '\0' ? project : "project", part);
+    for (char *at = name; *at != '\0'; at++) {
+        *at = (char)tolower((unsigned char)*at);
+    }
+    return name;
+}
+
 /* Compose's name for it. Services with the same build share one image, which is then unpacked only once. */
 static const char *name_build(struct translation *translation, const struct container *container) {
     for (const struct container *it = translation->containers; it < container; it++) {
@@ -48,13 +60,7 @@ static const char *name_build(struct translation *translation, const struct cont
             return it->reference;
         }
     }
-    const char *project = variables_get(translation->state, "COMPOSE_PROJECT_NAME");
-    char *name = arena_format(translation->arena, "%s-%s", project != NULL && project[0] != '\0' ? project : "project",
-                              container->service->name);
-    for (char *at = name; *at != '\0'; at++) {
-        *at = (char)tolower((unsigned char)*at);
-    }
-    return name;
+    return name_in_project(translation, container->service->name);
 }
 
 static void install(struct translation *translation, struct container *container) {
@@ -153,22 +159,28 @@ static bool must_be_healthy(const struct translation *translation, const struct 
     return false;
 }
 
-/* Without any of these, the image's own health check counts. */
-static void choose_readiness(struct translation *translation, struct container *container) {
-    struct container built = *container; /* only its base image, commands and health check matter */
+/* The container with the base image, the commands and the health check of its Dockerfile. */
+static struct container read_build(struct translation *translation, const struct container *container) {
+    struct container built = *container;
     built.marks = (struct word_array){0};
     built.mounts = NULL;
     built.mount_count = built.mount_capacity = 0;
     if (container->context != NULL) {
         dockerfile_read(translation, &built);
     }
-    const struct known_server *server = find_server(&built);
+    return built;
+}
+
+/* Without any of these, the image's own health check counts. */
+static void choose_readiness(struct translation *translation, struct container *container,
+                             const struct container *built) {
+    const struct known_server *server = find_server(built);
     container->is_product = server != NULL;
     if (container->health.count > 0) {
         container->ready = word_array_join(translation, &container->health);
-    } else if (!container->health.is_given && (built.health.count > 0 || must_be_healthy(translation, container))) {
+    } else if (!container->health.is_given && (built->health.count > 0 || must_be_healthy(translation, container))) {
         container->port = 0;
-    } else if (server != NULL && !may_hide_sign(container, server) && !may_hide_sign(&built, server)) {
+    } else if (server != NULL && !may_hide_sign(container, server) && !may_hide_sign(built, server)) {
         container->ready = server->command;
         container->ready_log = server->line;
     }
@@ -186,7 +198,76 @@ void images_choose(struct translation *translation, struct container *container)
     for (uint32_t i = 0; i < container->mount_count; i++) {
         choose_mount(translation, container, &container->mounts[i]);
     }
+    const struct container built = read_build(translation, container);
+    container_mark_unset(translation, container, &built);
+    container->has_npm = built.image != NULL && strcmp(built.image, "node") == 0;
     if (container->when == NULL) {
-        choose_readiness(translation, container);
+        choose_readiness(translation, container, &built);
+    }
+}
+
+/* ---- Libraries. A mounted project hides those of the image. It often installs its own when it starts, but a node has
+ * no internet. ---- */
+
+static bool needs_libraries(struct translation *translation, const char *folder) {
+    static const char *const other_ways[] = {"yarn.lock", "pnpm-lock.yaml", "bun.lock"};
+    for (size_t i = 0; i < sizeof other_ways / sizeof other_ways[0]; i++) {
+        if (path_is_file(path_join(translation, folder, other_ways[i]))) {
+            return false;
+        }
+    }
+    const char *path = path_join(translation, folder, "package.json");
+    if (!path_is_file(path) || path_is_folder(path_join(translation, folder, "node_modules"))) {
+        return false;
+    }
+    struct text content = {0};
+    cJSON *package = file_read_bytes(path, MANIFESTS_MOST_BYTES, &content) ? cJSON_Parse(content.bytes) : NULL;
+    const int count = cJSON_GetArraySize(json_get(package, "dependencies")) +
+                      cJSON_GetArraySize(json_get(package, "devDependencies"));
+    cJSON_Delete(package);
+    text_free(&content);
+    return count > 0;
+}
+
+static bool has_mount(const struct container *container, const char *target) {
+    for (uint32_t i = 0; i < container->mount_count; i++) {
+        if (strcmp(container->mounts[i].target, target) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Services with the same image and mount get the same new image. */
+static void install_libraries(struct translation *translation, struct container *container, const struct mount *mount) {
+    struct text words = {0};
+    shell_word(&words, container->reference);
+    text_add(&words, " ");
+    shell_word(&words, path_from(translation, translation->folder, mount->source));
+    text_add(&words, " ");
+    shell_word(&words, mount->target);
+    const char *part = arena_format(translation->arena, "libraries-%08" PRIx32, (uint32_t)hash_text(words.bytes));
+    container->reference = name_in_project(translation, part);
+    container->has_libraries = true;
+    struct text step = {0};
+    text_add(&step, "add_libraries ");
+    shell_word(&step, container->reference);
+    text_add(&step, " %s", translation_keep(translation, &words));
+    launch_add_step(translation, translation_keep(translation, &step));
+}
+
+void images_add_libraries(struct translation *translation, struct container *container) {
+    for (uint32_t i = 0; container->has_npm && i < container->mount_count; i++) {
+        const struct mount mount = container->mounts[i];
+        const char *target = path_join(translation, mount.target, "node_modules");
+        if (!mount.is_mounted || mount.source == NULL || has_mount(container, target) ||
+            !needs_libraries(translation, mount.source)) {
+            continue;
+        }
+        install_libraries(translation, container, &mount);
+        mounts_add(translation, container,
+                   (struct mount){.target = target, .is_mounted = true}); /* the image fills it */
+        container_mark(translation, container,
+                       "that %.150s is missing; a node has no internet, so install.sh adds it to the image", target);
     }
 }

@@ -234,6 +234,11 @@ static void read_definition(struct translation *translation, const struct defini
     read_conditions(translation, item, container);
     read_links(translation, item, container);
     read_test(translation, item, container);
+    if (reading_text_at(translation->state, item, "hostname") != NULL) {
+        container_mark(translation, container,
+                       "its hostname: others reach it by that name, but it calls itself %.60s-1",
+                       container->service->name);
+    }
     mark_other_keys(translation, item, "", translated_keys, container);
     mark_other_keys(translation, &deploy, "deploy.", "replicas restart_policy", container);
 }

@@ -117,6 +117,7 @@ void environment_read(struct reading_state *state, struct deployed *service) {
     }
     state->scope = project;
     service->environment = files.variables;
+    service->unset = unset;
     for (uint32_t i = 0; i < given.variables.count; i++) {
         reading_put(state, place, &service->environment, given.variables.items[i].name, given.variables.items[i].text);
     }

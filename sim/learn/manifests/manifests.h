@@ -63,6 +63,7 @@ struct deployed {
     struct named_texts labels, selector; /* all labels of its pods; the labels that select them */
     struct named_texts aliases;          /* its other names; a text is the key that gave it, or "" */
     struct named_texts environment;
+    struct named_texts unset;     /* variables that Compose names without a value; the texts are unused */
     struct named_texts arguments; /* of its command; the texts are unused */
     struct named_texts needs;     /* names of the services that it needs; the texts are unused */
     struct named_texts profiles;
