@@ -13,6 +13,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <linux/openat2.h>
+#include <poll.h>
 #include <sched.h>
 #include <signal.h>
 #include <stdio.h>
@@ -137,13 +138,15 @@ const char *namespaces_furnish(const struct process_plan *plan, struct namespace
 /* ---- Processes ---- */
 
 /* The first process of a namespace inherits orphans. The kernel collects them for it, because it ignores SIGCHLD. */
-static int be_init(void *unused) {
+static int be_init(void *simulator) {
     sigset_t all;
-    (void)unused;
     sigfillset(&all);
     sigprocmask(SIG_SETMASK, &all, NULL);
     signal(SIGCHLD, SIG_IGN);
     prctl(PR_SET_PDEATHSIG, SIGKILL);
+    if (poll(simulator, 1, 0) > 0) { /* it has ended already, so that signal will never come */
+        return 0;
+    }
     prctl(PR_SET_NAME, "init");
     syscall(SYS_close_range, 0, UINT_MAX, 0);
     for (;;) {
@@ -152,13 +155,15 @@ static int be_init(void *unused) {
     return 0;
 }
 
-/* Starts the namespace's first process, and a second one, in which it returns 0. */
-static pid_t fork_into_ids(pid_t *init) {
+/* Starts the namespace's first process, and a second one, in which it returns 0. `simulator` is a pidfd. */
+static pid_t fork_into_ids(int simulator, pid_t *init) {
+    static struct pollfd end; /* the first process outlives this call */
     static _Alignas(16) char stack[1 << 16];
     const pid_t number = PROCESS_NUMBER;
     /* struct clone_args of clone3(2), up to set_tid_size */
     const uint64_t arguments[10] = {[0] = CLONE_PARENT, [8] = (uintptr_t)&number, [9] = 1};
-    *init = clone(be_init, stack + sizeof stack, CLONE_VM | CLONE_PARENT | SIGCHLD, NULL);
+    end = (struct pollfd){.fd = simulator, .events = POLLIN};
+    *init = clone(be_init, stack + sizeof stack, CLONE_VM | CLONE_PARENT | SIGCHLD, &end);
     return *init > 0 ? (pid_t)syscall(SYS_clone3, arguments, sizeof arguments) : -1;
 }
 
@@ -187,10 +192,11 @@ pid_t namespaces_fork(const struct process_plan *plan, struct namespaces wanted,
     if (pipe2(ends, O_CLOEXEC | O_NONBLOCK) != 0) {
         return -1;
     }
+    const int simulator = wanted.has_ids ? (int)syscall(SYS_pidfd_open, getpid(), 0) : -1;
     pid_t id = fork();
     if (id == 0) {
         const bool is_inside = enter(plan, wanted);
-        if (is_inside && (!wanted.has_ids || (made.program = fork_into_ids(&made.init)) == 0)) {
+        if (is_inside && (!wanted.has_ids || (made.program = fork_into_ids(simulator, &made.init)) == 0)) {
             return 0;
         }
         made.error = errno;
@@ -201,6 +207,9 @@ pid_t namespaces_fork(const struct process_plan *plan, struct namespaces wanted,
         await_end(id, &status);
         id = read(ends[0], &made, sizeof made) == sizeof made ? made.program : -1;
         *init = made.init > 0 ? made.init : 0;
+    }
+    if (simulator >= 0) {
+        close(simulator);
     }
     close(ends[0]);
     close(ends[1]);
