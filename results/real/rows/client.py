@@ -2,7 +2,9 @@
 
 The rows of `a` and `b` exist from the start, and count as empty until a step changes them. Those of `seats` do not exist,
 but each lies between two others, so that it has a gap of its own. The requests are those of the model's run. Each design's
-counts go to standard error."""
+counts go to standard error.
+
+On MariaDB, a design that inserts gets missing rows in `a` and `b` too, because an insert locks otherwise than an update."""
 
 import json
 import sys
@@ -16,6 +18,7 @@ from adapter import Reply, hosts, serve
 
 Json = Dict[str, Any]
 CONNECTIONS = 80
+EVEN_KEYS = range(0, 202, 2)
 ABORTS = ("40001", "40P01", 1213)  # a serialization failure or a deadlock
 
 
@@ -57,8 +60,11 @@ def run_steps(cursor: Any, steps: List[Json], key: int, seen: Json) -> None:
             run_on_seats(cursor, step, key, seen)
         elif kind == "read":
             cursor.execute(f"select version from {table} where id = {key}")
-            seen[table] = cursor.fetchone()[0]
+            seen[table] = (cursor.fetchone() or [0])[0]
             run_steps(cursor, step.get("if_found" if seen[table] else "if_missing", []), key, seen)
+        elif kind == "insert" and sys.argv[1] == "mysql":
+            cursor.execute(f"insert ignore into {table} values ({key}, 1)")
+            run_steps(cursor, step["if_exists"] if cursor.rowcount == 0 else [], key, seen)
         else:
             condition = " and version = 0" if kind == "insert" else ""
             cursor.execute(f"update {table} set version = version + 1 where id = {key}{condition}")
@@ -86,12 +92,17 @@ def request(link: Any, steps: List[Json], key: int) -> List[str]:
         return ["aborted"]
 
 
-def prepare(links: List[Any], level: str) -> None:
+def has_missing_rows(design: Json) -> bool:
+    return sys.argv[1] == "mysql" and '"insert"' in json.dumps(design["systems"])
+
+
+def prepare(links: List[Any], level: str, design: Json) -> None:
     is_postgres = sys.argv[1] == "postgres"
+    rows = EVEN_KEYS if has_missing_rows(design) else range(100)
     for link in links:
         link.cursor().execute(f"set session {'characteristics as ' * is_postgres}transaction isolation level {level}")
         link.commit()
-    for table, keys in [("a", range(100)), ("b", range(100)), ("seats", range(0, 202, 2))]:
+    for table, keys in [("a", rows), ("b", rows), ("seats", EVEN_KEYS)]:
         cursor = links[0].cursor()
         cursor.execute(f"drop table if exists {table}")
         cursor.execute(f"create table {table} (id int primary key, version int){' with (fillfactor = 10)' * is_postgres}")
@@ -121,7 +132,8 @@ def run_design(links: List[Any], design: Json) -> Dict[str, int]:
     else:
         for at, endpoint, key in design["requests"]:
             time.sleep(max(start + at - time.monotonic(), 0))
-            threads.append(threading.Thread(target=once, args=(blocks.get(endpoint, first), key)))
+            row = 2 * key + 1 if has_missing_rows(design) else key
+            threads.append(threading.Thread(target=once, args=(blocks.get(endpoint, first), row)))
             threads[-1].start()
     for thread in threads:
         thread.join()
@@ -139,7 +151,7 @@ def write(key: int, value: int) -> Reply:
     links = [connect() for _ in range(CONNECTIONS)]
     for name, design in plan["designs"].items():
         for level in plan["levels"]:
-            prepare(links, level.replace("_", " "))
+            prepare(links, level.replace("_", " "), design)
             print("counted", json.dumps([name, level, run_design(links, design)]), file=sys.stderr)
     return {}
 
