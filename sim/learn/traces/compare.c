@@ -131,7 +131,11 @@ static void count_handlers(struct comparing *comparing, const struct run *run) {
     for (uint32_t i = 0; i < journal->task_count; i++) {
         const struct task_record *task = &journal->tasks[i];
         struct row *row = &comparing->endpoints[wholes[task->handler]];
-        if (task->origin != TASK_BACKGROUND && !row->is_outside && is_measured(comparing->draft, task->arrived)) {
+        /* The traces have one span for a whole batch. */
+        const bool is_batched =
+            task->origin == TASK_MESSAGE && comparing->draft->endpoints[wholes[task->handler]].batch > 1;
+        if (task->origin != TASK_BACKGROUND && !is_batched && !row->is_outside &&
+            is_measured(comparing->draft, task->arrived)) {
             count_request(row, SCENARIO, task->ended != SIM_NEVER, task->result == RESULT_OK,
                           task->ended - task->arrived);
         }
