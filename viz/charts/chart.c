@@ -24,6 +24,21 @@ double snap(double pixel) {
     return floor(pixel) + 0.5;
 }
 
+sim_time chart_start(const struct facts *facts) {
+    if (!facts->has_services || facts->operation_count == 0) {
+        return 0;
+    }
+    sim_time start = facts->operations[0].invoked < facts->warmup ? facts->operations[0].invoked : facts->warmup;
+    if (facts->fault_count > 0 && facts->faults[0].from < start) {
+        start = facts->faults[0].from;
+    }
+    return start / SIM_SECOND * SIM_SECOND;
+}
+
+struct chart_axis chart_time_axis(const struct facts *facts, const char *title) {
+    return axis_exact(UNIT_SECONDS, title, fact_seconds(chart_start(facts)), fact_seconds(facts->duration));
+}
+
 double chart_x(const struct chart *chart, double value) {
     return chart->plot.x + axis_place(&chart->x, value) * chart->plot.width;
 }

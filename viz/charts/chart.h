@@ -39,6 +39,10 @@ double chart_head(struct canvas *canvas, struct rect area, const char *title, co
 /* Draws only the title, the note, and a sentence in the middle that says why the chart is empty. */
 void chart_empty(struct canvas *canvas, struct rect area, const char *title, const char *why);
 
+/* Where charts over time begin: after the part of a design's warm-up that has neither requests nor faults. */
+sim_time chart_start(const struct facts *facts);
+struct chart_axis chart_time_axis(const struct facts *facts, const char *title); /* from there to the end */
+
 double chart_x(const struct chart *chart, double value); /* in pixels; NAN if a value has no position */
 double chart_y(const struct chart *chart, double value);
 

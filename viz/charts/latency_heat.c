@@ -51,7 +51,7 @@ static void draw_level(const struct chart *chart, const uint32_t *cells, struct 
                 until++;
             }
             if (until > from) {
-                strokes[used++] = (struct point){chart_x(chart, from * slices.seconds), y};
+                strokes[used++] = (struct point){chart_x(chart, fmax(from * slices.seconds, chart->x.low)), y};
                 strokes[used++] = (struct point){chart_x(chart, fmin(until * slices.seconds, chart->x.high)), y};
                 strokes[used++] = (struct point){(double)NAN, (double)NAN};
             }

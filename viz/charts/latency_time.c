@@ -121,7 +121,7 @@ static void draw_panel(struct canvas *canvas, struct rect area, const struct fac
     snprintf(title, sizeof title, "%s, logarithmic", panel->name);
     y.title = title;
     struct chart_frame frame = {
-        .x = axis_exact(UNIT_SECONDS, is_last ? "start of the operation" : NULL, 0, fact_seconds(facts->duration)),
+        .x = chart_time_axis(facts, is_last ? "start of the operation" : NULL),
         .y = y,
         .end_room = end_room,
         .faults = facts,

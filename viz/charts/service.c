@@ -2,6 +2,7 @@
 #include "viz/charts/chart.h"
 #include "viz/charts/charts.h"
 #include "viz/charts/ribbon.h"
+#include "viz/run/excerpt.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -30,24 +31,26 @@ void availability_draw(struct canvas *canvas, struct rect area, const struct fac
     struct chart_frame frame = {
         .title = title,
         .note = note,
-        .x = axis_exact(UNIT_SECONDS, "start of the operation", 0, fact_seconds(facts->duration)),
+        .x = chart_time_axis(facts, "start of the operation"),
         .y = axis_exact(UNIT_SHARE, "share of the operations", 0, 1),
         .faults = facts,
     };
     struct chart chart = chart_begin(canvas, area, &frame);
-    double duration = fact_seconds(facts->duration);
+    struct facts *shown = excerpt_of(facts, chart_start(facts), facts->duration);
+    const double start = chart.x.low, duration = fact_seconds(shown->duration);
     struct slices slices = slices_of(duration, chart.plot.width / 3);
-    struct fact_outcomes *outcomes = fact_slice_outcomes(facts, slices);
+    struct fact_outcomes *outcomes = fact_slice_outcomes(shown, slices);
+    excerpt_free(shown);
     ribbon_draw(canvas, chart.plot, outcomes, slices, duration);
     for (uint32_t c = 0; c < slices.count; c++) {
         uint32_t total = outcomes[c].ok + outcomes[c].failed + outcomes[c].unknown;
         if (total > 0) {
-            double left = chart_x(&chart, c * slices.seconds);
-            double right = chart_x(&chart, fmin((c + 1) * slices.seconds, duration));
+            double left = chart_x(&chart, start + c * slices.seconds);
+            double right = chart_x(&chart, start + fmin((c + 1) * slices.seconds, duration));
             char at[AXIS_LABEL_BYTES], share[AXIS_LABEL_BYTES];
             canvas_hover(canvas, (struct rect){left, chart.plot.y, right - left, chart.plot.height},
                          "%s: %s of %u succeeded\n%u failed, %u unknown",
-                         format_value(at, sizeof at, UNIT_SECONDS, slices.seconds * c),
+                         format_value(at, sizeof at, UNIT_SECONDS, start + slices.seconds * c),
                          format_value(share, sizeof share, UNIT_SHARE, (double)outcomes[c].ok / total), total,
                          outcomes[c].failed, outcomes[c].unknown);
         }

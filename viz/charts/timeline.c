@@ -251,7 +251,7 @@ static void hover_slices(const struct timeline *line) {
         double from = slices.seconds * c, length = fmin(slices.seconds, duration - from);
         struct rect column = {line->plot.x + from / duration * line->plot.width, line->plot.y,
                               length / duration * line->plot.width, line->plot.height};
-        format_value(at, sizeof at, UNIT_SECONDS, from);
+        format_value(at, sizeof at, UNIT_SECONDS, fact_seconds(line->facts->begins) + from);
         if (total == 0) {
             canvas_hover(line->canvas, column, "%s: no operation", at);
         } else {

@@ -8,12 +8,14 @@
 #include "sim/run/words/expectation.h"
 #include "sim/run/words/goals.h"
 #include "viz/canvas/axis.h"
+#include "viz/charts/chart.h"
 #include "viz/report/html_design.h"
 #include "viz/report/html_figures.h"
 #include "viz/report/html_finding.h"
 #include "viz/report/html_log.h"
 #include "viz/report/html_page.h"
 #include "viz/report/html_parameters.h"
+#include "viz/run/excerpt.h"
 #include "viz/run/scene.h"
 #include "viz/run/witness_run.h"
 
@@ -99,7 +101,10 @@ static void add_story(const struct report *report, const char *id) {
 static void add_timeline(const struct report *report, const char *id) {
     double height = fmax(timeline_height(report->facts) * 1.25, 120);
     page_section(report->out, id, "Over time");
-    figure_timeline(report->out, report->facts, height);
+    const sim_time start = chart_start(report->facts);
+    struct facts *excerpt = start > 0 ? excerpt_of(report->facts, start, report->facts->duration) : NULL;
+    figure_timeline(report->out, excerpt != NULL ? excerpt : report->facts, height);
+    excerpt_free(excerpt);
     if (id != NULL) { /* a page with many runs has no room for their logs */
         html_log_whole(report->facts->log, report->out);
     }
