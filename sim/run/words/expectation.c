@@ -61,18 +61,44 @@ static void add_window(const struct expectation *expectation, struct text *out) 
     }
 }
 
-void expectation_words(const struct expectation *expectation, struct text *out) {
-    bool is_bare = expectation->kind == EXPECT_METRIC || expectation->kind == EXPECT_SOMETIMES;
+static const char *verb_of(const struct expectation *expectation) {
+    if (expectation->kind == EXPECT_METRIC || expectation->kind == EXPECT_SOMETIMES) {
+        return "";
+    }
+    if (expectation->kind == EXPECT_FAULT) {
+        return " touches";
+    }
+    if (expectation->kind == EXPECT_PACELC) {
+        return " is the label";
+    }
+    return expectation->is_violated ? " is violated" : " holds";
+}
+
+/* These words stand beside a verdict. So they give no second verdict, and state no wish as a fact. */
+static const char *judged_verb_of(const struct run_expectation *judged) {
+    const struct expectation *expectation = judged->expectation;
+    const bool is_met = judged->verdict == VERDICT_HOLDS && !judged->is_gone;
+    if (expectation->kind == EXPECT_FAULT) {
+        return verb_of(expectation);
+    }
+    if (expectation->kind == EXPECT_PACELC) {
+        return is_met ? verb_of(expectation) : " should be the label";
+    }
+    if (!expectation->is_violated) {
+        return "";
+    }
+    if (judged->verdict == VERDICT_VIOLATED) {
+        return " should break, but does not";
+    }
+    return is_met ? " should break, and does" : " should break";
+}
+
+static void add_words(const struct expectation *expectation, const char *verb, struct text *out) {
     text_add(out, "%s%s", expectation->kind == EXPECT_SOMETIMES ? "sometimes " : "", expectation->subject);
     if (expectation->about != NULL) {
         text_add(out, " %s", expectation->about->text);
     }
-    text_add(out, "%s",
-             expectation->kind == EXPECT_FAULT    ? " touches"
-             : expectation->kind == EXPECT_PACELC ? " is the label"
-             : is_bare                            ? ""
-             : expectation->is_violated           ? " is violated"
-                                                  : " holds");
+    text_add(out, "%s", verb);
     if (expectation->kind == EXPECT_METRIC) {
         add_window(expectation, out);
     }
@@ -85,6 +111,10 @@ void expectation_words(const struct expectation *expectation, struct text *out) 
     if (expectation->has_equal) {
         add_bound(expectation, "exactly", expectation->equal, out);
     }
+}
+
+void expectation_words(const struct expectation *expectation, struct text *out) {
+    add_words(expectation, verb_of(expectation), out);
 }
 
 void expectation_name(const struct expectation *expectation, struct text *out) {
@@ -112,7 +142,7 @@ void expectation_result(const struct run_expectation *judged, struct text *out) 
 }
 
 void expectation_outcome(const struct run_expectation *judged, struct text *out) {
-    expectation_words(judged->expectation, out);
+    add_words(judged->expectation, judged_verb_of(judged), out);
     if (judged->has_value || judged->detail[0] != '\0') {
         text_add(out, ": ");
         expectation_result(judged, out);

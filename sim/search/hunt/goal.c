@@ -135,13 +135,15 @@ cJSON *goal_read(const char *words, struct text *error) {
     bool is_good = true;
     if (strcmp(subject, "sometimes") == 0 && rest[0] == ' ') {
         cJSON_AddStringToObject(goal, "sometimes", rest + 1);
-    } else if (pacelc_is_label(subject) && (*rest == '\0' || strcmp(rest, " is the label") == 0)) {
+    } else if (pacelc_is_label(subject) &&
+               (*rest == '\0' || strcmp(rest, " is the label") == 0 || strcmp(rest, " should be the label") == 0)) {
         cJSON_AddStringToObject(goal, "pacelc", subject);
-    } else if (strcmp(rest, " holds") == 0) {
+    } else if (strcmp(rest, " holds") == 0 || (*rest == '\0' && check_find(subject) != NULL)) {
         cJSON_AddStringToObject(goal, "check", subject);
-    } else if (check_find(subject) != NULL && holds != NULL && strcmp(holds, " holds") == 0) {
+    } else if (check_find(subject) != NULL) {
+        const char *end = holds != NULL && strcmp(holds, " holds") == 0 ? holds : rest + strlen(rest);
         cJSON_AddStringToObject(goal, "check", subject);
-        is_good = read_about(goal, check_find(subject), rest, holds);
+        is_good = read_about(goal, check_find(subject), rest, end);
     } else {
         cJSON_AddStringToObject(goal, "metric", subject);
         is_good = length > 0 && bound < BOUNDS && read_window(goal, rest, bounds);

@@ -51,14 +51,12 @@ static uint64_t goals_judged(const struct run *run) {
 
 /* The actual result: "found 98%". */
 static void describe_found(const struct run_expectation *broken, struct trial *trial) {
-    struct text words = {0}, outcome = {0};
-    expectation_words(broken->expectation, &words);
-    expectation_outcome(broken, &outcome);
-    if (outcome.length > words.length + 2) {
-        snprintf(trial->detail, sizeof trial->detail, "found %s", outcome.bytes + words.length + 2);
+    struct text result = {0};
+    expectation_result(broken, &result);
+    if (result.length > 0) {
+        snprintf(trial->detail, sizeof trial->detail, "found %s", result.bytes);
     }
-    text_free(&words);
-    text_free(&outcome);
+    text_free(&result);
 }
 
 struct run_options trial_options(const struct scenario *scenario, uint64_t checker_steps) {

@@ -188,11 +188,7 @@ static struct phrase find_failure(const struct run *run) {
         const struct run_expectation *judged = &run->expectations[i];
         if (judged->verdict == run->verdict) {
             struct text words = {0};
-            if (judged->expectation->kind == EXPECT_METRIC) {
-                expectation_outcome(judged, &words);
-            } else {
-                expectation_words(judged->expectation, &words);
-            }
+            expectation_outcome(judged, &words);
             const struct phrase failure = phrase_of("%s", words.bytes);
             text_free(&words);
             return failure;

@@ -68,6 +68,8 @@ START_TEST(words_become_the_json_of_a_scenario) {
         {"a.b at most 5 ms at least 1 ms", "{'metric':'a.b','at_most':'5 ms','at_least':'1 ms'}"},
         {"sometimes crash while partition", "{'sometimes':'crash while partition'}"},
         {"PC/EC is the label", "{'pacelc':'PC/EC'}"},
+        {"linearizable", "{'check':'linearizable'}"},
+        {"no-deadlocks in db.a", "{'check':'no-deadlocks','in':'db.a'}"},
         {"linearizable holds", "{'check':'linearizable'}"}};
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
         struct text error = {0};
