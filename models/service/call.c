@@ -34,6 +34,9 @@ static void note_success(struct server *server, const struct frame *frame, const
     if (reply->request->kind == OP_READ && frame->step->table != DESIGN_NONE && !only_locks) {
         journal_add_sample(journal, SAMPLE_READ, frame->step->table, 0);
     }
+    if (frame->step->table != DESIGN_NONE && (only_locks || frame->step->lock != ROW_LOCK_NONE)) {
+        wait_graph_add_lock(journal->waits, frame->step->table);
+    }
     /* The node that replied may not have had the request itself, as in a chain. A SQL database tells of each attempt.
      */
     if (frame->change != 0 && !reply->request->acts_again) {

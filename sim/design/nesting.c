@@ -27,3 +27,12 @@ static bool fills_from_elsewhere(const struct service_design *design, const stru
 bool design_reads_cache(const struct service_design *design, const struct design_step *step) {
     return step->kind == STEP_READ && fills_from_elsewhere(design, step, step->other, false);
 }
+
+bool design_has_cache(const struct service_design *design) {
+    for (uint32_t i = 0; design != NULL && i < design->step_count; i++) {
+        if (design_reads_cache(design, &design->steps[i])) {
+            return true;
+        }
+    }
+    return false;
+}

@@ -9,5 +9,6 @@ const struct design_step *design_transaction_of(const struct service_design *des
 
 /* Whether the step reads a cache: after a miss it asks another system, and writes the table. */
 bool design_reads_cache(const struct service_design *design, const struct design_step *step);
+bool design_has_cache(const struct service_design *design); /* some step does that; `design` may be NULL */
 
 #endif

@@ -18,6 +18,7 @@ struct wait_graph {
     struct number_map around; /* by open party: the transaction around it, plus 1 */
     struct wait *waits;
     uint32_t count, capacity;
+    uint64_t *locks; /* by table */
 };
 
 static bool is_nested(const struct service_design *design, const struct design_step *step) {
@@ -31,10 +32,19 @@ static bool is_nested(const struct service_design *design, const struct design_s
 struct wait_graph *wait_graph_new(struct arena *arena, const struct service_design *design) {
     struct wait_graph *graph = arena_alloc(arena, sizeof *graph);
     graph->arena = arena;
+    graph->locks = arena_alloc(arena, (design->table_count + (size_t)1) * sizeof *graph->locks);
     for (uint32_t i = 0; i < design->step_count; i++) {
         graph->is_needed = graph->is_needed || is_nested(design, &design->steps[i]);
     }
     return graph;
+}
+
+void wait_graph_add_lock(struct wait_graph *graph, uint32_t table) {
+    graph->locks[table]++;
+}
+
+uint64_t wait_graph_locks(const struct wait_graph *graph, uint32_t table) {
+    return graph->locks[table];
 }
 
 /* ---- Parties ---- */

@@ -2,7 +2,7 @@
  * statements to other databases, and for calls of services that have transactions of their own.
  *
  * Transactions have their numbers, and statements outside a conversation those of their changes. `around` is the
- * innermost transaction that waits for them, or 0. Most designs nest nothing, and then nothing is stored. */
+ * innermost transaction that waits for them, or 0. Most designs nest nothing, and then no wait is stored. */
 #ifndef SIM_DESIGN_WAIT_GRAPH_H
 #define SIM_DESIGN_WAIT_GRAPH_H
 
@@ -21,5 +21,9 @@ void wait_graph_end_statement(struct wait_graph *graph, uint32_t change);
 bool wait_graph_add_wait(struct wait_graph *graph, const struct request *waiter, const struct request *holder,
                          uint64_t key, uint64_t *next_key);
 void wait_graph_end_wait(struct wait_graph *graph, const struct request *waiter);
+
+/* Counts the answered statements that may lock a row of the table, whether or not they change it. */
+void wait_graph_add_lock(struct wait_graph *graph, uint32_t table);
+uint64_t wait_graph_locks(const struct wait_graph *graph, uint32_t table);
 
 #endif

@@ -115,7 +115,13 @@ struct sheet sheet_of_tables(const struct run *run) {
         cells[5] = metric_cell(run, table->name, "/backlog.max", true);
         cells[6] = may_lose_updates(design, i) ? metric_cell(run, table->name, "/updates.lost", true) : NULL;
     }
-    return sheet;
+    for (uint32_t column = 1; column < SHEET_MOST_COLUMNS; column++) {
+        if (sheet_uses(&sheet, column)) {
+            return sheet;
+        }
+    }
+    sheet_free(&sheet); /* names alone say nothing */
+    return (struct sheet){0};
 }
 
 /* ---- Times ---- */

@@ -1,6 +1,7 @@
 #include "sim/run/lock_waits.h"
 
 #include "sim/base/memory.h"
+#include "sim/base/sort.h"
 #include "sim/run/request_work.h"
 
 #include <assert.h>
@@ -86,6 +87,35 @@ struct lock_groups lock_groups_in(const struct run *run, struct interval period)
         qsort(groups.items, groups.count, sizeof *groups.items, worst_first);
     }
     return groups;
+}
+
+struct lock_hold lock_hold_of(const struct run *run, uint32_t table, uint32_t handler, struct interval period) {
+    enum { FEW_HANDOVERS = 20 };
+    const struct journal *journal = journal_of(run->cluster);
+    struct sort_entry *by_key = memory_new(2 * (size_t)journal->lock_wait_count + 1, sizeof *by_key);
+    uint32_t count = 0, handovers = 0;
+    for (uint32_t i = 0; i < journal->lock_wait_count; i++) {
+        const struct lock_wait *wait = &journal->lock_waits[i];
+        if (wait->table == table && wait->outcome == LOCK_GRANTED && wait->began < period.until &&
+            wait->ended >= period.from) {
+            by_key[count++] = (struct sort_entry){wait->key, i};
+        }
+    }
+    sort_entries(by_key, by_key + count, count);
+    sim_time total = 0;
+    bool is_statement = true;
+    for (uint32_t i = 1; i < count; i++) {
+        const struct lock_wait *first = &journal->lock_waits[by_key[i - 1].what],
+                               *next = &journal->lock_waits[by_key[i].what];
+        const bool is_behind = next->key == first->key && next->began < first->ended && first->ended < next->ended;
+        if (is_behind && first->waiter.handler == handler) {
+            total += next->ended - first->ended;
+            handovers++;
+            is_statement = is_statement && first->waiter.record == DESIGN_NONE;
+        }
+    }
+    free(by_key);
+    return (struct lock_hold){handovers >= FEW_HANDOVERS ? total / handovers : 0, is_statement};
 }
 
 struct lock_groups lock_groups_of(const struct run *run) {

@@ -23,6 +23,14 @@ struct lock_groups {
 struct lock_groups lock_groups_in(const struct run *run, struct interval period);
 struct lock_groups lock_groups_of(const struct run *run); /* for the whole run, after its warm-up */
 
+/* How long a row stays locked, measured where it passes from one waiter to the next. */
+struct lock_hold {
+    sim_time mean;     /* 0: too few have queued to tell */
+    bool is_statement; /* none of the holders was a transaction */
+};
+
+struct lock_hold lock_hold_of(const struct run *run, uint32_t table, uint32_t handler, struct interval period);
+
 sim_time lock_wait_time(const struct run *run, const struct lock_wait *wait); /* an open wait counts until the end */
 
 #endif

@@ -1,7 +1,7 @@
 /* "Find the limit" (search.h). */
 #include "viz/board/finding.h"
 
-#include "sim/design/design.h"
+#include "sim/design/nesting.h"
 #include "sim/format/json.h"
 #include "sim/run/words/metric_words.h"
 #include "sim/study/capacity/capacity.h"
@@ -16,10 +16,12 @@ enum {
     MOST_REQUESTS = 400000 /* the page plays the last run with all its steps, which take some kilobytes a request */
 };
 #define SHORT_LOAD (20 * SIM_SECOND)
+#define WARMING (10 * SIM_SECOND)
 
 struct watcher {
     const struct search_order *order;
     uint32_t runs;
+    double cold_limit; /* the load that has held with empty caches; 0: no search has warmed them yet */
 };
 
 static bool on_progress(void *context, uint64_t seed, const char *load) {
@@ -87,6 +89,15 @@ static struct phrase failure_words(const struct capacity *capacity, const struct
                      shown->occasion.kind == OCCASION_LOAD ? "" : shown->rest.text);
 }
 
+static bool has_hot_row(const struct fullness *fullness) {
+    for (uint32_t i = 0; i < fullness->count; i++) {
+        if (strcmp(fullness->resources[i].name, "hot row") == 0 && fullness->resources[i].share >= 0.1) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static struct phrase fullest_words(const struct capacity *capacity) {
     struct text name = {0};
     if (capacity->fullness.count == 0 || capacity->fullness.resources[0].share < 0.5) {
@@ -100,7 +111,8 @@ static struct phrase fullest_words(const struct capacity *capacity) {
 }
 
 static void put_capacity(const struct search_order *order, const struct scenario *scenario,
-                         const struct capacity *capacity, bool is_shortened, struct json_writer *json) {
+                         const struct capacity *capacity, bool is_shortened, double cold_limit,
+                         struct json_writer *json) {
     const char *goals = bounds_metric(scenario) ? "The goals are met" : "99% of the requests succeed";
     struct sentence told = {0}, shown = {0};
     char *text = capacity->outcome != CAPACITY_UNLIMITED ? play_at(order, scenario, capacity->failed, &shown) : NULL;
@@ -114,11 +126,11 @@ static void put_capacity(const struct search_order *order, const struct scenario
         told.lead = phrase_of("%s up to %s", goals, load_words(capacity, capacity->held).text);
         told.rest = phrase_of("; your load was %s", phrase_count(capacity->own).text);
         told.cause = phrase_of("%s%s", fullest_words(capacity).text, failure.text);
-        if (fullest_words(capacity).text[0] == '\0' &&
-            shown.tone == TONE_BAD) { /* a short overload, as of a cold cache */
+        /* Mean shares explain neither a short overload nor the queue for a row. */
+        if (shown.tone == TONE_BAD && (fullest_words(capacity).text[0] == '\0' || has_hot_row(&capacity->fullness))) {
             told.cause = phrase_of("%s %s", failure.text, shown.cause.text);
         }
-        if (is_shortened) {
+        if (is_shortened && cold_limit == 0) {
             told.cause = phrase_of("%s To afford that load, the run now lasts %s.", told.cause.text,
                                    phrase_clock(scenario->duration).text);
         }
@@ -132,13 +144,17 @@ static void put_capacity(const struct search_order *order, const struct scenario
         told.cause =
             phrase_of("A page cannot afford more in a run of this length. Shorten it, or use “spacelike capacity”.");
     }
+    if (cold_limit > 0) {
+        told.cause =
+            phrase_of("For that, the load first rises for %s to warm the cache. An empty cache allows only %s. %s",
+                      phrase_time(WARMING).text, load_words(capacity, cold_limit).text, told.cause.text);
+    }
     finding_put(&told, text, json);
     free(text);
 }
 
-/* The length of a run with the same start, and just enough of the load; 0 if the scenario has times of its own, or is
- * not much longer. */
-static sim_time short_length(const struct scenario *scenario) {
+/* When all of the load has begun and counts; SIM_NEVER if the scenario has times of its own. */
+static sim_time steady_from(const struct scenario *scenario) {
     sim_time begins = scenario->warmup;
     bool is_steady = scenario->fault_count == 0 && scenario->phase_count == 0 &&
                      (scenario->design == NULL || scenario->design->ticker_count == 0);
@@ -150,7 +166,14 @@ static sim_time short_length(const struct scenario *scenario) {
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {
         is_steady = is_steady && scenario->expectations[i].until == 0;
     }
-    return is_steady && scenario->duration > begins + 2 * SHORT_LOAD ? begins + SHORT_LOAD : 0;
+    return is_steady ? begins : SIM_NEVER;
+}
+
+/* The length of a run with the same start, and just enough of the load; 0 if the scenario has times of its own, or is
+ * not much longer. */
+static sim_time short_length(const struct scenario *scenario) {
+    const sim_time begins = steady_from(scenario);
+    return begins != SIM_NEVER && scenario->duration > begins + 2 * SHORT_LOAD ? begins + SHORT_LOAD : 0;
 }
 
 /* The text of such a run, to be freed; NULL: there is none. */
@@ -165,12 +188,57 @@ static char *shorten(const struct search_order *order, const struct scenario *sc
     return finding_bake(order, (struct finding_change){.sets = sets});
 }
 
-/* `start` is 0, or the load that has held in a longer run. */
-static void search_from(const struct search_order *order, struct watcher *watcher, double start,
+/* The text of a run whose load rises during a longer warm-up, to be freed. NULL if the start with empty caches cannot
+ * be the limit, or if the scenario has times of its own. */
+static char *warm_caches(const struct search_order *order, const struct scenario *scenario,
+                         const struct capacity *cold) {
+    const sim_time begins = steady_from(scenario);
+    const bool is_full = cold->fullness.count > 0 && cold->fullness.resources[0].share >= 0.9;
+    if (cold->outcome != CAPACITY_FOUND || is_full || begins == SIM_NEVER || !design_has_cache(scenario->design)) {
+        return NULL;
+    }
+    char from[32], warm[32], length[32];
+    units_write_duration(from, sizeof from, begins);
+    units_write_duration(warm, sizeof warm, begins + WARMING);
+    units_write_duration(length, sizeof length, begins + WARMING + SHORT_LOAD);
+    cJSON *sets = cJSON_CreateArray();
+    cJSON_AddItemToArray(sets, cJSON_CreateString(phrase_of("duration=%s", length).text));
+    cJSON_AddItemToArray(sets, cJSON_CreateString(phrase_of("warmup=%s", warm).text));
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        const char *name = scenario->workloads[i].name;
+        const struct phrase ramp = phrase_of("%s%s.ramp=[[\"%s\", 0.05], [\"%s\", 1]]",
+                                             name[0] == '\0' ? "workload" : "workloads.", name, from, warm);
+        cJSON_AddItemToArray(sets, cJSON_CreateString(ramp.text));
+    }
+    return finding_bake(order, (struct finding_change){.sets = sets});
+}
+
+static bool search_from(const struct search_order *order, struct watcher *watcher, double start,
+                        struct json_writer *json);
+
+/* Searches again in a shorter run, or with warm caches, if that may find a higher limit. True: it has answered. */
+static bool search_further(const struct search_order *order, struct watcher *watcher, const struct scenario *scenario,
+                           const struct capacity *capacity, struct json_writer *json) {
+    const bool shortens = capacity->outcome == CAPACITY_UNLIMITED;
+    char *text = shortens ? shorten(order, scenario) : warm_caches(order, scenario, capacity);
+    if (text == NULL) {
+        return false;
+    }
+    struct search_order changed = *order;
+    changed.text = text;
+    watcher->cold_limit = shortens ? 0 : capacity->held;
+    const bool has_answered = search_from(&changed, watcher, capacity->held, json);
+    free(text);
+    return has_answered;
+}
+
+/* `start` is 0, or the load that has held in an earlier search. False: warm caches hardly help, so nothing is written.
+ */
+static bool search_from(const struct search_order *order, struct watcher *watcher, double start,
                         struct json_writer *json) {
     struct scenario *scenario = finding_begin(order, json);
     if (scenario == NULL) {
-        return;
+        return true;
     }
     const bool has_load = load_dial_of(scenario).own > 0;
     struct scenario *bounded = has_load && !bounds_metric(scenario) ? with_usual_goals(order, scenario) : NULL;
@@ -184,26 +252,21 @@ static void search_from(const struct search_order *order, struct watcher *watche
                                              .context = watcher};
     struct capacity capacity;
     struct text errors = {0};
-    struct search_order shorter = *order;
-    char *text = NULL;
+    const double cold_limit = watcher->cold_limit, clearly_more = 1.1;
+    bool has_answered = true;
     if (!capacity_find(bounded != NULL ? bounded : scenario, &options, &capacity, &errors)) {
         finding_put_error(
             watcher->runs == 0 ? "This scenario has no load that could be raised." : "The search ended early.", json);
-    } else {
-        shorter.text = text = capacity.outcome == CAPACITY_UNLIMITED ? shorten(order, scenario) : NULL;
-        if (text == NULL) {
-            put_capacity(order, scenario, &capacity, start > 0, json);
-        }
+    } else if (capacity.held < clearly_more * cold_limit) {
+        has_answered = false;
+    } else if (!search_further(order, watcher, scenario, &capacity, json)) {
+        put_capacity(order, scenario, &capacity, start > 0, cold_limit, json);
     }
-    const double held = capacity.held;
     capacity_free(&capacity);
     text_free(&errors);
     scenario_free(bounded);
     scenario_free(scenario);
-    if (text != NULL) {
-        search_from(&shorter, watcher, held, json);
-        free(text);
-    }
+    return has_answered;
 }
 
 void search_limit(const struct search_order *order, struct json_writer *json) {

@@ -1,6 +1,7 @@
 #include "viz/board/step_times.h"
 
 #include "sim/base/memory.h"
+#include "sim/run/lock_waits.h"
 #include "sim/run/request_work.h"
 #include "sim/run/words/phrase.h"
 
@@ -44,11 +45,15 @@ static double mean_of(const struct tally *tally) {
     return tally->runs > 0 && tally->seconds / tally->runs > 1e-9 ? tally->seconds / tally->runs : 0;
 }
 
-static void put_row(struct json_writer *json, const char *path, double mean, double slowest, const char *note) {
+static void put_row(struct json_writer *json, const char *path, double mean, double slowest, const char *note,
+                    sim_time locked) {
     json_begin_object(json, path);
     json_put_string(json, "time", mean > 0 ? phrase_seconds(mean).text : "");
     json_put_number(json, "bar", mean > 0 ? round(mean / slowest * 100) / 100 : 0);
     json_put_string(json, "note", note);
+    if (locked > 0) {
+        json_put_format(json, "lock", "row locked for %s", phrase_time(locked).text);
+    }
     json_end(json);
 }
 
@@ -60,9 +65,17 @@ static void put_branch(struct json_writer *json, const struct service_design *de
         const struct phrase id = phrase_of("%.*s", (int)(strrchr(path, '.') - path), path);
         if (strcmp(id.text, design->steps[outer].place.path) != 0) {
             const double share = tallies[branch.first].runs / tallies[outer].runs;
-            put_row(json, id.text, 0, 0, share < 1 ? phrase_share(share).text : "");
+            put_row(json, id.text, 0, 0, share < 1 ? phrase_share(share).text : "", 0);
         }
     }
+}
+
+/* 0: the step takes no lock, or too few have queued for it. */
+static sim_time lock_time(const struct run *run, const struct design_step *step) {
+    if (step->table == DESIGN_NONE || (!step_has_effect(step) && step->lock == ROW_LOCK_NONE)) {
+        return 0;
+    }
+    return lock_hold_of(run, step->table, step->handler, (struct interval){run->scenario->warmup, SIM_NEVER}).mean;
 }
 
 void step_times_put(const struct run *run, struct json_writer *json, const char *key) {
@@ -81,7 +94,8 @@ void step_times_put(const struct run *run, struct json_writer *json, const char 
                 put_row(json, step->place.path, mean_of(&tallies[i]), slowest[step->handler],
                         tallies[i].failed > 0
                             ? phrase_of("%s fail", phrase_share(tallies[i].failed / tallies[i].runs).text).text
-                            : "");
+                            : "",
+                        lock_time(run, step));
                 put_branch(json, design, tallies, i, step->body);
                 put_branch(json, design, tallies, i, step->other);
                 put_branch(json, design, tallies, i, step->on_error);

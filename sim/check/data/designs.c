@@ -6,6 +6,7 @@
 #include "sim/check/chances.h"
 #include "sim/check/data/releases.h"
 #include "sim/check/linear/linear.h"
+#include "sim/design/wait_graph.h"
 #include "sim/measure/designs/effects.h"
 
 #include <inttypes.h>
@@ -527,6 +528,9 @@ static void check_deadlocks(const struct check_question *question, struct check_
     result->looked_at = count;
     for (uint32_t i = 0; i < effects->change_count; i++) {
         result->looked_at += effects->fates[i] == FATE_APPLIED;
+    }
+    if (result->looked_at == 0) { /* an insert that finds its row changes nothing, and nor does a read with a lock */
+        result->looked_at = wait_graph_locks(journal->waits, table);
     }
     verdict_set_chances(result, count + count_contested(question, true));
     if (first != NULL) {

@@ -96,8 +96,9 @@ static void print_resources(const struct capacity *capacity) {
         if (i == 0 || resource->share >= 0.005) {
             table_cell(&table, "%s", words.bytes);
             table_cell(&table, "%.0f%%", 100 * resource->share);
-            table_cell(&table, "%s",
-                       isfinite(capacity->full_at[i]) ? load_word(capacity, capacity->full_at[i]).text : "-");
+            /* What fills only near the limit, such as a hot row, cannot be estimated from half the load. */
+            const bool is_known = capacity->full_at[i] * resource->share < 100 * capacity->held;
+            table_cell(&table, "%s", is_known ? load_word(capacity, capacity->full_at[i]).text : "-");
             table_end_row(&table);
         }
         text_free(&words);
@@ -193,15 +194,6 @@ static void print_answer(const struct study *study) {
     text_free(&out);
 }
 
-static bool has_cache(const struct service_design *design) {
-    for (uint32_t i = 0; design != NULL && i < design->step_count; i++) {
-        if (design_reads_cache(design, &design->steps[i])) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void print_notes(const struct study *study) {
     sim_time start_up = 0;
     char time[48];
@@ -213,7 +205,7 @@ static void print_notes(const struct study *study) {
             "\nnote: \"expect\" bounds no metric, except with \"effect\". So this is the highest load that the system "
             "keeps up with,\nhowever slow its replies are\n");
     }
-    if (has_cache(study->scenarios[0]->design)) {
+    if (design_has_cache(study->scenarios[0]->design)) {
         printf("\nnote: caches start empty; a warm one may carry more. To fill it first, begin with a phase of low "
                "load\n");
     }

@@ -3,6 +3,7 @@
 #include "sim/measure/clients/retry_storm.h"
 #include "sim/run/request_work.h"
 #include "sim/run/words/fault_words.h"
+#include "sim/run/words/lock_words.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -107,6 +108,17 @@ static struct phrase cache_behind(const struct run *run, const struct failure_gr
     return (of_load >> group->reason & 1) != 0 ? cold_cache_words(run, group->period) : phrase_of("%s", "");
 }
 
+/* Whoever waits for a row keeps a connection and a thread. */
+static struct phrase cause_behind(const struct run *run, const struct failure_group *group) {
+    const uint32_t of_waits =
+        1u << FAILURE_CONNECTIONS | 1u << FAILURE_POOL | 1u << FAILURE_THREADS | 1u << FAILURE_LOCK;
+    const struct phrase cache = cache_behind(run, group);
+    if (cache.text[0] == '\0' && (of_waits >> group->reason & 1) != 0) {
+        return lock_queue_words(run, group->period);
+    }
+    return cache;
+}
+
 void failure_words_add(const struct run *run, bool is_whole, struct text *out) {
     const struct failures failures = failures_in(run, (struct interval){0, SIM_NEVER});
     uint32_t left = failures.total;
@@ -117,11 +129,30 @@ void failure_words_add(const struct run *run, bool is_whole, struct text *out) {
     if (left > 0) {
         text_add(out, "\n%s more fail in other ways.", phrase_count(left).text);
     }
-    const struct phrase cache = failures.count > 0 ? cache_behind(run, &failures.groups[0]) : phrase_of("%s", "");
-    if (cache.text[0] != '\0') {
-        text_add(out, "\n%s", cache.text);
+    const struct phrase behind = failures.count > 0 ? cause_behind(run, &failures.groups[0]) : phrase_of("%s", "");
+    if (behind.text[0] != '\0') {
+        text_add(out, "\n%s", behind.text);
     }
     free(failures.groups);
+}
+
+/* Names the period if its failures are not all, so that nobody takes their number for the total. */
+static struct phrase period_words(const struct run *run, struct interval period) {
+    const struct history *history = load_history(run->load);
+    for (uint32_t i = 0; i < history->count; i++) {
+        const struct operation *it = &history->operations[i];
+        const bool has_failed =
+            it->outcome != OUTCOME_OK && it->invoked >= run->scenario->warmup && it->completed <= run->ended;
+        if (has_failed && (it->invoked < period.from || it->invoked >= period.until)) {
+            const struct phrase from = phrase_clock(period.from),
+                                until = phrase_clock(period.until < run->ended ? period.until : run->ended);
+            if (strcmp(from.text, until.text) == 0) {
+                return phrase_of("At %s, ", from.text);
+            }
+            return phrase_of("From %s to %s, ", from.text, until.text);
+        }
+    }
+    return phrase_of("%s", "");
 }
 
 struct phrase failure_cause_words(const struct run *run, struct interval period) {
@@ -131,10 +162,11 @@ struct phrase failure_cause_words(const struct run *run, struct interval period)
     if (failures.count > 0 && failures.groups[0].fault == NULL) {
         struct phrase behind = retry_storm_words(run, failures.groups[0].system);
         if (behind.text[0] == '\0') {
-            behind = cache_behind(run, &failures.groups[0]);
+            behind = cause_behind(run, &failures.groups[0]);
         }
-        words = phrase_of("%s%s%s", failure_group_words(run, &failures.groups[0]).text,
-                          behind.text[0] != '\0' ? " " : "", behind.text);
+        words =
+            phrase_of("%s%s%s%s", period_words(run, period).text, failure_group_words(run, &failures.groups[0]).text,
+                      behind.text[0] != '\0' ? " " : "", behind.text);
     }
     free(failures.groups);
     return words;

@@ -9,7 +9,7 @@ const char *failure_reason_name(enum failure_reason reason); /* for JSON: "conne
 
 /* "328 scan requests fail at “write db.scans”: db refuses connections beyond its limit of 100." */
 struct phrase failure_group_words(const struct run *run, const struct failure_group *group);
-/* Appends the largest groups of the whole run, and a cold cache behind them, with '\n' between them. */
+/* Appends the largest groups of the whole run, and a cold cache or hot row behind them, with '\n' between them. */
 void failure_words_add(const struct run *run, bool is_whole, struct text *out);
 
 struct phrase failure_cause_words(const struct run *run, struct interval period); /* of the largest group */

@@ -6,7 +6,7 @@
 
 enum { FEW_GROUPS = 4 };
 
-static const double small_share = 0.01, most_share = 0.5;
+static const double small_share = 0.01, telling_share = 0.2, most_share = 0.5;
 
 static struct phrase handler_name(const struct service_design *design, uint32_t index) {
     const struct handler *handler = &design->handlers[index];
@@ -43,14 +43,16 @@ static struct phrase holder_words(const struct run *run, const struct lock_wait 
 }
 
 static struct phrase example_words(const struct run *run, const struct lock_wait *wait) {
-    char key[ID_WORDS_BYTES];
+    char id[ID_WORDS_BYTES];
+    const struct phrase key =
+        phrase_of("%s %s", id_kind_of(wait->key) == ID_COUNT ? "key" : "the key of", id_words(id, wait->key));
     const struct phrase waiter = party_words(&wait->waiter), holder = holder_words(run, wait);
     if (wait->outcome == LOCK_DEADLOCK) {
-        return phrase_of("The first deadlock: at %s, %s is aborted while it waits for key %s behind %s.",
-                         phrase_clock(wait->ended).text, waiter.text, id_words(key, wait->key), holder.text);
+        return phrase_of("The first deadlock: at %s, %s is aborted while it waits for %s behind %s.",
+                         phrase_clock(wait->ended).text, waiter.text, key.text, holder.text);
     }
-    return phrase_of("The longest wait: from %s on, %s waits %s for key %s behind %s.", phrase_clock(wait->began).text,
-                     waiter.text, phrase_time(lock_wait_time(run, wait)).text, id_words(key, wait->key), holder.text);
+    return phrase_of("The longest wait: from %s on, %s waits %s for %s behind %s.", phrase_clock(wait->began).text,
+                     waiter.text, phrase_time(lock_wait_time(run, wait)).text, key.text, holder.text);
 }
 
 static struct phrase failure_words(const struct lock_group *group) {
@@ -95,6 +97,24 @@ static double share_of_waiter(const struct lock_groups *groups, uint32_t waiter,
         }
     }
     return share;
+}
+
+struct phrase lock_queue_words(const struct run *run, struct interval period) {
+    const struct service_design *design = run->scenario->design;
+    struct lock_groups groups = lock_groups_in(run, period);
+    struct phrase words = {""};
+    for (uint32_t i = 0; i < groups.count && words.text[0] == '\0'; i++) {
+        const struct lock_group *group = &groups.items[i];
+        const struct lock_hold hold = lock_hold_of(run, group->table, group->holder, period);
+        if (group->time_share >= telling_share && hold.mean > 0) {
+            words = phrase_of("Requests queue for a row of %s, which each %s locks for %s%s.",
+                              design->tables[group->table].name, handler_name(design, group->holder).text,
+                              phrase_time(hold.mean).text,
+                              hold.is_statement ? ": for its commit, but not for the work before" : "");
+        }
+    }
+    free(groups.items);
+    return words;
 }
 
 struct phrase lock_cause_words(const struct run *run, struct interval period, bool is_about_time) {

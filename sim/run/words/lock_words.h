@@ -15,4 +15,7 @@ uint32_t lock_groups_choose(struct lock_groups *groups);
 /* Whole sentences, if locks explain most of the failures or of the time in this period; otherwise "". */
 struct phrase lock_cause_words(const struct run *run, struct interval period, bool is_about_time);
 
+/* How long a row is locked, if the queue for it takes a telling share of the time. Otherwise empty. */
+struct phrase lock_queue_words(const struct run *run, struct interval period);
+
 #endif

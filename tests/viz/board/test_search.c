@@ -100,6 +100,23 @@ START_TEST(a_long_run_is_shortened_and_the_limit_is_not_above_the_cores) {
 }
 END_TEST
 
+/* One core of 5 ms serves 200 a second. The database serves 20, so it needs 2.5 s to fill the cache. */
+START_TEST(a_cache_is_warmed_and_the_cold_limit_is_named) {
+    static const char start[] = "99% of the requests succeed up to ";
+    cJSON *answer = search(
+        search_limit,
+        "{'title': 't', 'duration': '11s', 'systems': {'api': {'model': 'service', 'cores': 1, 'endpoints': "
+        "{'get': [{'compute': '5ms'}, {'read': 'cache.t', 'if_missing': [{'read': 'db.t'}, {'write': 'cache.t'}]}]}}, "
+        "'cache': {'model': 'memory'}, 'db': {'like': 'postgres', 'cores': 1, 'service': {'request': '50ms'}}}, "
+        "'tables': {'db.t': {'filled': true}}, 'workload': {'kind': 'api', 'target': 'api', 'from': '1s', "
+        "'clients': 5, 'arrivals': {'uniform': '20/s'}, 'keys': {'uniform': {'count': 50}}}}",
+        0);
+    ck_assert_double_eq_tol(strtod(words_of(answer, "lead") + strlen(start), NULL), 200, 10);
+    ck_assert_ptr_nonnull(strstr(words_of(answer, "cause"), "An empty cache allows only"));
+    cJSON_Delete(answer);
+}
+END_TEST
+
 START_TEST(a_checkout_without_goals_charges_without_an_order) {
     cJSON *answer = search(search_weak_spot,
                            "{'title': 't', 'duration': '12s', 'systems': {'api': {'model': 'service', 'endpoints': "
@@ -160,6 +177,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_core_that_takes_10_ms_serves_100_a_second);
     tcase_add_test(tests, a_weak_spot_is_the_user_s_text_with_one_more_fault);
     tcase_add_test(tests, a_long_run_is_shortened_and_the_limit_is_not_above_the_cores);
+    tcase_add_test(tests, a_cache_is_warmed_and_the_cold_limit_is_named);
     tcase_add_test(tests, a_checkout_without_goals_charges_without_an_order);
     tcase_add_test(tests, a_correct_design_is_not_accused);
     tcase_add_loop_test(tests, a_search_can_be_stopped_and_refuses_a_wrong_text, 0, 2);

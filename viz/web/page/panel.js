@@ -95,7 +95,8 @@ export class Panel {
         write(this.goalWords, board?.goals.find(({ index }) => index === this.subject.goal)?.words ?? '');
         this.moved.replaceChildren(movedTable(board?.change, 'The last change'));
         for (const row of /** @type {NodeListOf<HTMLElement>} */ (this.place.querySelectorAll('[data-step]'))) {
-            const [, note, bar, time] = /** @type {HTMLCollectionOf<HTMLElement>} */ (row.children), measured = board?.steps[row.dataset.step ?? ''];
+            const [line, note, bar, time] = /** @type {HTMLCollectionOf<HTMLElement>} */ (row.children), measured = board?.steps[row.dataset.step ?? ''];
+            line.dataset.lock = measured?.lock ?? '';
             write(note, measured?.note ?? '');
             write(time, measured?.time ?? '');
             bar.style.width = `${measured?.time ? 2 + 54 * measured.bar : 0}px`;

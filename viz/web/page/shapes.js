@@ -68,7 +68,7 @@
  * @property {Lane[]} lanes
  * @property {string[]} slices
  * @property {{at: number, words: string}[][]} axes
- * @property {Record<string, {time: string, bar: number, note: string}>} steps
+ * @property {Record<string, {time: string, bar: number, note: string, lock?: string}>} steps
  *
  * @typedef {{lead: string, rest: string, tone: string, cause: string, text: string | null, error?: string}} Finding A search's result.
  *
