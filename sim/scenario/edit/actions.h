@@ -192,7 +192,10 @@ bool edit_remove(struct sketch *sketch, const cJSON *edit);
 void users_keep_ends(struct sketch *sketch, int64_t old_duration);
 /* Some products come in groups of a primary and its replicas. One server more means one group more. */
 double system_group_size(struct sketch *sketch, const cJSON *system);
-const char *replica_words(struct sketch *sketch, const cJSON *system); /* for `said`, if its replicas take no reads */
+bool replicas_are_idle(struct sketch *sketch, const cJSON *system); /* it has some, and they take no reads */
+/* Asks whether they take reads, unless the text says so; or obeys the answer that the edit has. False: refused. */
+bool replicas_added(struct sketch *sketch, const cJSON *edit, const cJSON *system);
+void replicas_ask(struct sketch *sketch, const cJSON *edit, const cJSON *system);
 bool rename_part(struct sketch *sketch, const char *path, const char *name);
 
 /* ---- mend.c ---- */

@@ -13,7 +13,7 @@ const char edit_empty_design[] =
     "  \"duration\": \"2min\", \"warmup\": \"10s\",\n"
     "  \"systems\": {\n"
     "    \"api\": {\"model\": \"service\", \"nodes\": 2, \"cores\": 2, \"endpoints\": {\n"
-    "      \"get\": [\n"
+    "      \"action\": [\n"
     "        {\"compute\": \"1ms\"}\n"
     "      ]\n"
     "    }}\n"

@@ -1,5 +1,5 @@
-/* The question that a new arrow asks: what it does, and in which handler. Each answer is the same edit, in more detail.
- */
+/* The questions that edits ask: what a new arrow does, and in which handler; whether a new replica takes reads. Each
+ * answer is the same edit, in more detail. */
 #include "sim/scenario/edit/actions.h"
 
 static cJSON *add_action(cJSON *actions, const char *label) {
@@ -52,6 +52,35 @@ static cJSON *verb_actions(struct sketch *sketch, const struct parts *parts, con
         }
     }
     return actions;
+}
+
+static bool is_read(struct sketch *sketch, const cJSON *system) {
+    const struct parts parts = parts_of(sketch);
+    for (uint32_t i = 0; i < parts.step_count; i++) {
+        if (parts.steps[i]->target.system == system && step_is(parts.steps[i], "read")) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void replicas_ask(struct sketch *sketch, const cJSON *edit, const cJSON *system) {
+    static const struct {
+        const char *reads, *label, *help;
+    } choices[] = {{"any", "Yes, they share the reads", "A read may then miss the latest writes"},
+                   {"leader", "No, they only keep copies", "The leader answers every read"}};
+    if (!is_read(sketch, system)) {
+        return;
+    }
+    cJSON *actions = tree_insert(sketch->removed, NULL, cJSON_CreateArray());
+    for (size_t i = 0; i < sizeof choices / sizeof choices[0]; i++) {
+        cJSON *action = add_action(actions, choices[i].label), *answer = cJSON_Duplicate(edit, true);
+        cJSON_AddStringToObject(action, "help", choices[i].help);
+        cJSON_AddStringToObject(answer, "reads", choices[i].reads);
+        cJSON_AddItemToObject(action, "edit", answer);
+    }
+    sketch->question = sketch_format(sketch, "Should the replicas of %s answer reads?", system->string);
+    sketch->answers = actions;
 }
 
 void connect_ask(struct sketch *sketch, const cJSON *edit, const cJSON *service, cJSON *to) {

@@ -254,8 +254,8 @@ bool edit_place(struct sketch *sketch, const cJSON *edit) {
         const int old = (int)system_nodes(system), now = old + (int)system_group_size(sketch, system);
         tree_put(sketch, system, "nodes", tree_new("%d", now));
         place_nodes(sketch, system, old, now, region);
-        sketch->said =
-            sketch_format(sketch, "Added %s/%d in %s%s%s", id, now, region, rest, replica_words(sketch, system));
+        sketch->said = sketch_format(sketch, "Added %s/%d in %s%s", id, now, region, rest);
+        return replicas_added(sketch, edit, system);
     }
     return true;
 }

@@ -74,7 +74,7 @@ static const char *database_trait(const struct outline *outline, const cJSON *da
     if (text_is(parameter_words(outline, database, "reads"), "any")) {
         return "replicas answer reads";
     }
-    if (*replica_words(outline->sketch, database) != '\0') {
+    if (replicas_are_idle(outline->sketch, database)) {
         return "replicas take no reads";
     }
     return text_is(parameter_words(outline, database, "replication"), "async") ? "replicas may lag" : "";

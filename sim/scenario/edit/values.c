@@ -97,13 +97,11 @@ double system_group_size(struct sketch *sketch, const cJSON *system) {
     return like_servers_per_node(written_out(sketch, system));
 }
 
-const char *replica_words(struct sketch *sketch, const cJSON *system) {
+bool replicas_are_idle(struct sketch *sketch, const cJSON *system) {
     const cJSON *whole = written_out(sketch, system);
     const char *reads = tree_text(tree_member(whole, "params"), "reads");
     return text_is(tree_text(whole, "model"), "leader") && system_nodes(system) > 1 &&
-                   (*reads == '\0' || text_is(reads, "leader"))
-               ? ". Should replicas answer reads? Then change “Reads go to”"
-               : "";
+           (*reads == '\0' || text_is(reads, "leader"));
 }
 
 static const char *whole_groups(struct sketch *sketch, const cJSON *system, const char *typed) {
@@ -201,9 +199,7 @@ static void route_reads(struct sketch *sketch, const cJSON *database, bool to_re
 static void after_system_change(struct sketch *sketch, const char *setting, const char *typed) {
     EACH_SYSTEM(system, sketch) {
         const char *key = text_after(setting, sketch_format(sketch, "systems.%s.", system->string));
-        if (text_is(key, "nodes")) {
-            sketch->said = sketch_format(sketch, "%s%s", sketch->said, replica_words(sketch, system));
-        } else if (text_is(key, "params.reads") && text_is(system_model(sketch, system)->name, "leader")) {
+        if (text_is(key, "params.reads") && text_is(system_model(sketch, system)->name, "leader")) {
             route_reads(sketch, system, !text_is(typed, "leader"));
         }
     }
@@ -235,6 +231,32 @@ static bool set_plainly(struct sketch *sketch, const char *setting, const char *
     }
     after_step_change(sketch, setting_find(sketch->tree, setting, NULL));
     return true;
+}
+
+bool replicas_added(struct sketch *sketch, const cJSON *edit, const cJSON *system) {
+    const char *reads = tree_text(edit, "reads"), *said = sketch->said;
+    if (!sketch->is_valid || !replicas_are_idle(sketch, system) ||
+        tree_member(tree_member(system, "params"), "reads") != NULL) {
+        return true;
+    }
+    if (*reads == '\0') {
+        replicas_ask(sketch, edit, system);
+        return true;
+    }
+    if (!set_plainly(sketch, sketch_format(sketch, "systems.%s.params.reads", system->string), reads)) {
+        return false;
+    }
+    sketch->said =
+        sketch_format(sketch, "%s. Reads go to %s", said, text_is(reads, "leader") ? "the leader" : "all servers");
+    return true;
+}
+
+static bool set_nodes(struct sketch *sketch, const cJSON *edit, const cJSON *system, const char *typed) {
+    const double before = system_nodes(system);
+    if (!set_plainly(sketch, tree_text(edit, "setting"), whole_groups(sketch, system, typed))) {
+        return false;
+    }
+    return system_nodes(system) <= before || replicas_added(sketch, edit, system);
 }
 
 bool edit_set(struct sketch *sketch, const cJSON *edit) {
@@ -271,7 +293,7 @@ bool edit_set(struct sketch *sketch, const cJSON *edit) {
             return set_product(sketch, system, typed);
         }
         if (text_is(rest, "nodes")) {
-            typed = whole_groups(sketch, system, typed);
+            return set_nodes(sketch, edit, system, typed);
         }
         if (rest != NULL && text_after(rest, "uses.") != NULL && *typed != '\0') {
             prepare_use(sketch, system, text_after(rest, "uses."));

@@ -31,7 +31,7 @@ START_TEST(a_url_shortener_is_drawn_broken_and_repaired) {
     drawing_click(&drawing, "api", "Connect to/a new log");
     set("name:systems.worker", "counter");
     drawing_click(&drawing, "counter", "Connect to/a new database");
-    set("name:systems.api.endpoints.get", "click");
+    set("name:systems.api.endpoints.action", "click");
     drawing_click(&drawing, "add_goal", "Each click counts once in stats.counts");
     ck_assert_int_eq(whole_run_judged(drawing.text, 1, "exactly-once").verdict, VERDICT_HOLDS);
     drawing_click(&drawing, "counter", "Crash one");
@@ -48,11 +48,11 @@ START_TEST(a_service_can_do_without_its_cache) {
     drawing_open(&drawing, NULL);
     drawing_click(&drawing, "api", "Connect to/a new database");
     drawing_click(&drawing, "api>db", "Put a cache here");
-    drawing_click(&drawing, "systems.api.endpoints.get.1", "+ What if/if it fails: as if it were missing");
+    drawing_click(&drawing, "systems.api.endpoints.action.1", "+ What if/if it fails: as if it were missing");
     ck_assert_ptr_nonnull(strstr(drawing_words(&drawing), "Calls to cache now fail after 500 ms"));
     EXPECT_TEXT("\"deadline\": \"500ms\"");
-    ck_assert_ptr_nonnull(drawing_find(drawing.outline, "id", "systems.api.endpoints.get.1.on_error.0"));
-    ck_assert_ptr_null(drawing_find(drawing.outline, "id", "systems.api.endpoints.get.1.on_error.1"));
+    ck_assert_ptr_nonnull(drawing_find(drawing.outline, "id", "systems.api.endpoints.action.1.on_error.0"));
+    ck_assert_ptr_null(drawing_find(drawing.outline, "id", "systems.api.endpoints.action.1.on_error.1"));
 }
 END_TEST
 
@@ -82,7 +82,7 @@ START_TEST(a_checkout_loses_orders_and_then_charges_twice) {
     connect_and_answer("api", "Connect to/a new database", "Add a row", NULL);
     EXPECT_TEXT("{\"insert\": \"db.items\", \"key\": \"id\"}");
     EXPECT_NO_TEXT("filled");
-    drawing_click(&drawing, "add_goal", "Each get is executed once by outside");
+    drawing_click(&drawing, "add_goal", "Each action is executed once by outside");
     drawing_click(&drawing, "add_goal", "Both outside and db.items, or neither");
     drawing_click(&drawing, "api", "Crash after a step/call outside");
     ck_assert_int_eq(whole_run_judged(drawing.text, 1, "all-or-none").verdict, VERDICT_VIOLATED);
@@ -124,15 +124,15 @@ START_TEST(a_step_changes_its_verb_and_reads_a_list) {
     EXPECT_NO_TEXT("items");
     set("name:tables.db.lists", "messages");
     drawing_click(&drawing, "api", "+ Endpoint/that reads db.messages");
-    set("verb:systems.api.endpoints.get2.1", "increment"); /* a list is no counter */
+    set("verb:systems.api.endpoints.action2.1", "increment"); /* a list is no counter */
     EXPECT_TEXT("{\"increment\": \"db.counts\"}");
-    set("verb:systems.api.endpoints.get.1", "write"); /* nothing else uses its table */
+    set("verb:systems.api.endpoints.action.1", "write"); /* nothing else uses its table */
     EXPECT_TEXT("{\"write\": \"db.messages\"}");
-    drawing_click(&drawing, "systems.api.endpoints.get.1", "Move/Up");
-    ck_assert_str_eq(json_get(drawing.answer, "step")->valuestring, "systems.api.endpoints.get.0");
+    drawing_click(&drawing, "systems.api.endpoints.action.1", "Move/Up");
+    ck_assert_str_eq(json_get(drawing.answer, "step")->valuestring, "systems.api.endpoints.action.0");
     connect_and_answer("api", "Connect to/a new database", "For each get2", "Count");
     EXPECT_TEXT("{\"increment\": \"db.counts\"}, {\"increment\": \"db2.counts\"}");
-    expect_refusal("{\"do\": \"set\", \"setting\": \"verb:systems.api.endpoints.get.0\", \"value\": \"take\"}",
+    expect_refusal("{\"do\": \"set\", \"setting\": \"verb:systems.api.endpoints.action.0\", \"value\": \"take\"}",
                    "no table");
 }
 END_TEST
@@ -158,8 +158,8 @@ START_TEST(an_outbox_keeps_the_message_of_a_crashed_server) {
     drawing_open(&drawing, NULL);
     set("duration", "30s");
     drawing_click(&drawing, "add", "Database");
-    drawing_click(&drawing, "systems.api.endpoints.get", "+ Step/Write a row/db.items (new)");
-    set("systems.api.endpoints.get.1.key", "id");
+    drawing_click(&drawing, "systems.api.endpoints.action", "+ Step/Write a row/db.items (new)");
+    set("systems.api.endpoints.action.1.key", "id");
     drawing_click(&drawing, "api", "Connect to/a new queue");
     drawing_click(&drawing, "add", "Database");
     drawing_click(&drawing, "systems.worker.consumes.queue.events", "+ Step/Write a row/db2.items (new)");
@@ -167,7 +167,7 @@ START_TEST(an_outbox_keeps_the_message_of_a_crashed_server) {
     drawing_click(&drawing, "add_goal", "More/db.items and db2.items agree in the end");
     drawing_click(&drawing, "api", "Crash after a step/write db.items");
     ck_assert_int_eq(whole_run_judged(drawing.text, 1, "tables-agree").verdict, VERDICT_VIOLATED);
-    drawing_click(&drawing, "systems.api.endpoints.get.2", "Publish from the database's changes (an outbox)");
+    drawing_click(&drawing, "systems.api.endpoints.action.2", "Publish from the database's changes (an outbox)");
     ck_assert_int_eq(whole_run_judged(drawing.text, 1, "tables-agree").verdict, VERDICT_HOLDS);
 }
 END_TEST

@@ -60,6 +60,11 @@ export const trace = (page, old = '') => page.locator(`html[data-trace]:not([dat
 /** @param {any} page @param {string} selector @param {RegExp | string} text */
 export const appears = (page, selector, text) => page.locator(selector, { hasText: text }).first().waitFor();
 
+/** The titles of the templates that open on the workbench. @param {any} page @returns {Promise<string[]>} */
+export const drawnTemplates = page => page.evaluate(() => Object.values(JSON.parse(document.getElementById('template-texts')?.textContent ?? ''))
+    .filter(one => !one.text.includes('"designs"')) /* those have no diagram; designs.mjs tries them */
+    .map(one => one.title));
+
 /** Returns what the button put on the clipboard. @param {any} page @returns {Promise<string>} */
 export async function copyLink(page) {
     await appears(page, '#link', 'Copy link'); /* or the "Copied" of the link before would pass for this one's */

@@ -32,7 +32,7 @@ await pick('a new database');
 await pick('Add a row');
 await appears(page, '.label', 'insert');
 await press(box('api').locator('.name'));
-await press(inPanel('get'));
+await press(inPanel('action'));
 await rename(panel.locator('.unfolded').getByLabel('Name'), 'checkout');
 await press(inPanel('Crash after a step'));
 await pick('call stripe');

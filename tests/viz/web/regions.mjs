@@ -25,7 +25,9 @@ for (const [id, action] of [['users:0', 'Add users in'], ['api', 'Add a server i
     await said(`Added ${id.replace(':0', '')}`);
 }
 expect('each box has a band for each region', String(await page.locator('[data-region]').count()), '6');
-expect('a new replica raises the question', await page.innerText('#status'), /Should replicas answer reads/);
+expect('a new replica raises the question', await page.innerText('.menu'), /Should the replicas of db answer reads/);
+await pick('No, they only');
+await said('Reads go to the leader');
 await box('api').getByRole('button', { name: 'eu-west' }).click();
 await shoot(page, 'regions-1-menu');
 await pick('Cut off this region');
@@ -64,4 +66,21 @@ await phone.getByRole('menuitem', { name: 'Crash all its servers' }).tap();
 await trace(phone, cut);
 tell('a phone has room for regions', await cutOrCovered(phone));
 await shoot(phone, 'regions-4-phone');
+
+const small = await open(PHONE);
+await trace(small);
+for (const names of [['a new database', 'Read a row'], ['a new queue']]) {
+    await tap(small, '.box[data-id=api] .port');
+    for (const name of names) await tap(small, `.menu button:has-text("${name}")`);
+}
+await appears(small, '.label', 'publish');
+await trace(small);
+tell('on a phone, each arrow has its label', [...await small.locator('.label[hidden]:not(:empty)').allTextContents(), ...await cutOrCovered(small)]);
+await shoot(small, 'regions-5-labels');
+await tap(small, '.box[data-id=db] .name');
+await tap(small, '[aria-label="Servers: more"]');
+await appears(small, '.menu', 'Should the replicas');
+await shoot(small, 'regions-6-replica');
+await tap(small, '.menu button:has-text("Yes")');
+await appears(small, '.box[data-id=db]', 'replicas answer reads');
 await finish();

@@ -2,16 +2,13 @@
  * Every button that runs something works on the empty design, which has the number 0, and on every template.
  * SPACELIKE_RANGE names their numbers, such as "0-99". browser.mjs says how it is started.
  */
-import { DESKTOP, file, finish, headlineOf, open, repeat, tell, trace } from './browser.mjs';
+import { DESKTOP, drawnTemplates, file, finish, headlineOf, open, repeat, tell, trace } from './browser.mjs';
 
 const [FIRST, LAST = FIRST] = (process.env.SPACELIKE_RANGE ?? '').split('-').map(Number);
 const SEARCH_MS = 1500000;
 const page = await open(DESKTOP, `file://${file}#new`);
 await trace(page);
-/** @type {string[]} */
-const titles = await page.evaluate(() => Object.values(JSON.parse(document.getElementById('template-texts')?.textContent ?? ''))
-    .filter(one => !one.text.includes('"designs"')) /* those have no diagram; designs.mjs tries them */
-    .map(one => one.title));
+const titles = await drawnTemplates(page);
 const trouble = () => page.locator('#status .worse').allTextContents();
 
 /** @param {string} title @param {string} label @param {RegExp} answer */

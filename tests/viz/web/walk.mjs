@@ -52,8 +52,8 @@ async function walk(name, device) {
     await press(inPanel('+ Endpoint'));
     await pick('that adds a row to db.items');
     await inPanel('create').waitFor();
-    await press(inPanel('get'));
-    await type(page.locator('#panel [data-key="name:systems.api.endpoints.get"]'), 'click');
+    await press(inPanel('action'));
+    await type(page.locator('#panel [data-key="name:systems.api.endpoints.action"]'), 'click');
     await look('endpoints', inPanel('click'));
     await press(inPanel('Connect to'));
     await pick('a new log');

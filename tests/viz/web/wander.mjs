@@ -4,7 +4,7 @@
  * SPACELIKE_RANGE names the walks, such as "1-50". browser.mjs says how it is started.
  */
 import { inflateRawSync } from 'node:zlib';
-import { cutOrCovered, file, finish, headlineOf, open, repeat, shoot, tell, trace } from './browser.mjs';
+import { cutOrCovered, drawnTemplates, file, finish, headlineOf, open, repeat, shoot, tell, trace } from './browser.mjs';
 
 const [FIRST, LAST = FIRST] = (process.env.SPACELIKE_RANGE ?? '').split('-').map(Number);
 const STEPS = 8, MOST_TRIES = 40, POLL_MS = 20, MOST_POLLS = 3000;
@@ -157,8 +157,8 @@ class Walk {
         } else {
             await page.click('#more');
             await page.getByRole('menuitem', { name: 'Start from an example' }).click();
-            const templates = page.getByRole('menuitem');
-            await this.edit(async () => templates.nth(seed / 3 % await templates.count()).click());
+            const titles = await drawnTemplates(page);
+            await this.edit(() => page.getByRole('menuitem', { name: titles[seed / 3 % titles.length], exact: true }).click());
         }
         await trace(page);
     }

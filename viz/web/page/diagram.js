@@ -27,6 +27,7 @@ import { Zoom } from './zoom.js';
 
 const NARROW = 600, MARGIN = 18, LEAST_HEIGHT = 108, MOST_WIDTH = 300, NEAR = 40, TRAVEL_MS = 700;
 const LABEL_SHARES = [0.5, 0.62, 0.38, 0.75, 0.25, 0.87, 0.13]; /* of an arrow's length */
+const EXTRA_GAPS = [0, 16, 32, 48];
 const STEPS = /** @type {Record<string, [number, number]>} */ ({ ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] });
 
 /** @param {HTMLElement} part @param {{x: number, y: number}} point */
@@ -212,16 +213,26 @@ export class Diagram {
         return [widths, heights];
     }
 
+    /** Moves the boxes apart until each label has room. */
     arrange() {
+        if (this.place.clientWidth === 0) return; /* hidden */
+        for (const extra of EXTRA_GAPS) {
+            this.placeBoxes(extra);
+            if (this.placeLabels()) break;
+        }
+        this.fit();
+    }
+
+    /** @param {number} extra pixels between the columns */
+    placeBoxes(extra) {
         const room = this.place.clientWidth, isDownward = room < NARROW, isCrowded = this.boxes.size > 10;
-        if (room === 0) return; /* hidden */
         const leastGap = isDownward ? 42 : isCrowded ? 68 : 84, leastWidth = isDownward ? 0 : isCrowded ? 164 : 172, gapY = isDownward ? 50 : 2 * MARGIN + 4;
         this.findCells(isDownward ? 2 : (room + leastGap) / (leastWidth + leastGap), isDownward);
         this.place.classList.toggle('is-downward', isDownward);
         const columns = Math.max(...Object.values(this.cells).map(cell => cell[0] + 1), 1);
         const [widths, heights] = this.sizeBoxes(Math.max(Math.min(Math.floor((room - (columns - 1) * leastGap) / columns), 196), leastWidth), isDownward);
         const before = (/** @type {number[]} */ sizes, /** @type {number} */ count, space = 0) => sizes.slice(0, count).reduce((sum, size) => sum + size + space, 0);
-        const gapX = columns > 1 ? Math.max(Math.min((room - before(widths, columns)) / (columns - 1), 150), leastGap) : leastGap;
+        const gapX = columns > 1 ? Math.max(Math.min((room - before(widths, columns)) / (columns - 1), 150), leastGap + extra) : leastGap;
         const used = before(widths, columns, gapX) - gapX, width = Math.max(used, room), height = before(heights, heights.length, gapY) - gapY + 2 * MARGIN;
         Object.assign(this.grid, { pitchX: (used + gapX) / columns, pitchY: (height - 2 * MARGIN + gapY) / heights.length });
         Object.assign(this.sheet.style, { width: `${width}px`, height: `${height}px` });
@@ -233,8 +244,6 @@ export class Diagram {
         for (const [id, view] of this.boxes) put(view.element, this.rectOf(id));
         const views = [...this.arrows.values()], ends = views.map(({ arrow }) => /** @type {[Rect, Rect]} */ ([this.rectOf(arrow?.from), this.rectOf(arrow?.to)]));
         route(ends, [...this.rects.values()], { x: gapX, y: gapY, width, isDownward }).forEach((line, index) => views[index].place(line));
-        this.placeLabels();
-        this.fit();
     }
 
     /** Asks the page for the height that the sheet needs, and shrinks the sheet to the height that it gets. */
@@ -271,7 +280,7 @@ export class Diagram {
         return [...this.arrows.values()].flatMap(({ line }) => line.length === 0 ? [] : Array.from({ length: 41 }, (_, step) => along(line, step / 40)));
     }
 
-    /** Beside its arrow if there is room, and else on it. A label without any room is left out; the arrow's menu still shows it. */
+    /** Beside its arrow if there is room, and else on it. Returns whether all have found room; the others are hidden. */
     placeLabels() {
         const views = [...this.arrows.values()], pluses = views.map(({ line }) => along(line, 0.5));
         const points = this.arrowPoints(), bounds = { x: 0, y: 0, ...this.size };
@@ -290,6 +299,7 @@ export class Diagram {
             if (found) this.taken.push(found);
             if (found) put(label, found);
         }
+        return views.every(({ label }) => !label.hidden || !label.textContent);
     }
 
     /** As near to its box as there is room; or else below the diagram. It keeps its size when the sheet is scaled. */

@@ -162,7 +162,14 @@ export class Workbench {
         const arrows = new Set(this.diagram.arrows.keys()), edited = await this.session.edit(edit, at);
         this.showEdited(edited);
         const anchor = [...this.diagram.arrows].find(([id, { arrow }]) => !arrows.has(id) && arrow?.from === edit.from)?.[1].plus;
-        if (anchor && edited.question) showMenu(anchor, edited.question, edited.answers ?? [], async answer => this.showEdited(await this.session.answer(answer)));
+        this.ask(edited, anchor);
+    }
+
+    /** Shows an edit's question, if it has one. @param {import('./session.js').Edited} edited @param {HTMLElement} [arrow] that it is about */
+    ask({ question, answers = [] }, arrow) {
+        const pressed = /** @type {HTMLElement | null | undefined} */ (this.places.panel?.querySelector('button:focus'));
+        const anchor = arrow ?? pressed ?? this.diagram.boxes.get(this.subject.box ?? '')?.name;
+        if (anchor && question) showMenu(anchor, question, answers, async answer => this.showEdited(await this.session.answer(answer)));
     }
 
     /** @param {import('./session.js').Edited} edited */
@@ -174,9 +181,10 @@ export class Workbench {
 
     /** @param {Edit} edit of a field */
     async set(edit) {
-        const { said, select, error } = await this.session.edit(edit);
+        const edited = await this.session.edit(edit), { said, select, error } = edited;
         if (error === undefined) this.status?.say(said ?? '');
         if (select && select !== this.subject.box && this.subject.box !== undefined) this.choose({ box: select }); /* it has a new name */
+        this.ask(edited);
         return error;
     }
 
