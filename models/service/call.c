@@ -35,7 +35,7 @@ static void note_success(struct server *server, const struct frame *frame, const
         journal_add_sample(journal, SAMPLE_READ, frame->step->table, 0);
     }
     if (frame->step->table != DESIGN_NONE && (only_locks || frame->step->lock != ROW_LOCK_NONE)) {
-        wait_graph_add_lock(journal->waits, frame->step->table);
+        wait_graph_add_lock(journal->waits, frame->step->table, frame->carried.key, frame->carried.id);
     }
     /* The node that replied may not have had the request itself, as in a chain. A SQL database tells of each attempt.
      */

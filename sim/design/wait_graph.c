@@ -12,13 +12,22 @@ struct wait {
     bool is_visited[2]; /* in the current search: before it has passed through a block, and after */
 };
 
+enum { RECENT_ROWS = 61 };
+
+struct table_locks {
+    struct {
+        uint64_t key, id;
+    } recent[RECENT_ROWS];
+    uint64_t contested;
+};
+
 struct wait_graph {
     struct arena *arena;
     bool is_needed;
     struct number_map around; /* by open party: the transaction around it, plus 1 */
     struct wait *waits;
     uint32_t count, capacity;
-    uint64_t *locks; /* by table */
+    struct table_locks *locks; /* by table */
 };
 
 static bool is_nested(const struct service_design *design, const struct design_step *step) {
@@ -39,12 +48,19 @@ struct wait_graph *wait_graph_new(struct arena *arena, const struct service_desi
     return graph;
 }
 
-void wait_graph_add_lock(struct wait_graph *graph, uint32_t table) {
-    graph->locks[table]++;
+void wait_graph_add_lock(struct wait_graph *graph, uint32_t table, uint64_t key, uint64_t id) {
+    struct table_locks *locks = &graph->locks[table];
+    const size_t place = (size_t)(key % RECENT_ROWS);
+    const uint64_t earlier = locks->recent[place].key == key ? locks->recent[place].id : 0;
+    if (earlier != 0 && earlier != id) {
+        locks->contested++;
+    }
+    locks->recent[place].key = key;
+    locks->recent[place].id = id;
 }
 
-uint64_t wait_graph_locks(const struct wait_graph *graph, uint32_t table) {
-    return graph->locks[table];
+uint64_t wait_graph_contested(const struct wait_graph *graph, uint32_t table) {
+    return graph->locks[table].contested;
 }
 
 /* ---- Parties ---- */

@@ -22,8 +22,9 @@ bool wait_graph_add_wait(struct wait_graph *graph, const struct request *waiter,
                          uint64_t key, uint64_t *next_key);
 void wait_graph_end_wait(struct wait_graph *graph, const struct request *waiter);
 
-/* Counts the answered statements that may lock a row of the table, whether or not they change it. */
-void wait_graph_add_lock(struct wait_graph *graph, uint32_t table);
-uint64_t wait_graph_locks(const struct wait_graph *graph, uint32_t table);
+/* Notes an answered statement that may lock its row, whether or not it changes it. */
+void wait_graph_add_lock(struct wait_graph *graph, uint32_t table, uint64_t key, uint64_t id);
+/* How many of them followed another request's on the same row. It remembers only some rows, so there may be more. */
+uint64_t wait_graph_contested(const struct wait_graph *graph, uint32_t table);
 
 #endif

@@ -529,10 +529,11 @@ static void check_deadlocks(const struct check_question *question, struct check_
     for (uint32_t i = 0; i < effects->change_count; i++) {
         result->looked_at += effects->fates[i] == FATE_APPLIED;
     }
+    uint64_t contested = count_contested(question, true);
     if (result->looked_at == 0) { /* an insert that finds its row changes nothing, and nor does a read with a lock */
-        result->looked_at = wait_graph_locks(journal->waits, table);
+        result->looked_at = contested = wait_graph_contested(journal->waits, table);
     }
-    verdict_set_chances(result, count + count_contested(question, true));
+    verdict_set_chances(result, count + contested);
     if (first != NULL) {
         verdict_violate(result, VIOLATION_STUCK, first->at);
         result->count = count;
