@@ -53,21 +53,6 @@ static double p99_of_users(const struct glance *glance, uint32_t workload) {
     return p99_of(times);
 }
 
-/* Among the answers of endpoints. */
-static double rejected_share(const struct glance *glance, uint32_t workload) {
-    const struct history *history = load_history(glance->run->load);
-    double answered = 0, rejected = 0;
-    for (uint32_t i = 0; i < history->count && history->operations[i].invoked <= glance->architecture->until; i++) {
-        const struct operation *it = &history->operations[i];
-        if (it->workload == workload && it->kind == OP_REQUEST && it->outcome == OUTCOME_OK &&
-            it->completed > glance->architecture->from && it->completed <= glance->architecture->until) {
-            answered++;
-            rejected += it->expected != 0;
-        }
-    }
-    return rejected / fmax(answered, 1);
-}
-
 static double p99_of_service(const struct glance *glance, uint32_t system) {
     const struct journal *journal = journal_of(glance->run->cluster);
     struct times times = {0};
@@ -168,7 +153,7 @@ static struct face face_of_users(const struct glance *glance, uint32_t workload,
     if (p99 >= slow_s) {
         return (struct face){phrase_of("p99 %s", phrase_seconds(p99).text), rate, true};
     }
-    const double rejected = glance->run->scenario->design != NULL ? rejected_share(glance, workload) : 0;
+    const double rejected = architecture_rejected(glance->architecture, glance->run, workload);
     if (rejected > 0) {
         return (struct face){rate, phrase_of("%s rejected", phrase_share(rejected).text), false};
     }

@@ -52,7 +52,7 @@ static void put_row(struct json_writer *json, const char *path, double mean, dou
     json_put_number(json, "bar", mean > 0 ? round(mean / slowest * 100) / 100 : 0);
     json_put_string(json, "note", note);
     if (locked > 0) {
-        json_put_format(json, "lock", "row locked for %s", phrase_time(locked).text);
+        json_put_format(json, "lock", "locked for %s", phrase_time(locked).text);
     }
     json_end(json);
 }

@@ -83,7 +83,7 @@ static void print_served(const struct architecture_part *part, const struct serv
     if (part->model == NULL && served->rate <= 0) {
         snprintf(text, size, served->is_waiting ? "no reply yet" : "no requests");
     } else if (part->model == NULL) {
-        architecture_print_share(value, sizeof value, served->succeeded / served->rate);
+        architecture_print_share(value, sizeof value, served->succeeded / served->rate * (1 - part->rejected));
         snprintf(text, size, "%s succeed", value);
     } else if (served->is_called) {
         format_value(text, size, UNIT_RATE, part->served);

@@ -227,6 +227,23 @@ static bool has_operations(const struct history *history, uint32_t workload) {
     return false;
 }
 
+double architecture_rejected(const struct architecture *architecture, const struct run *run, uint32_t workload) {
+    if (run->scenario->design == NULL) {
+        return 0;
+    }
+    const struct history *history = load_history(run->load);
+    double answered = 0, rejected = 0;
+    for (uint32_t i = 0; i < history->count && history->operations[i].invoked <= architecture->until; i++) {
+        const struct operation *it = &history->operations[i];
+        if (it->workload == workload && it->kind == OP_REQUEST && it->outcome == OUTCOME_OK &&
+            it->completed > architecture->from && it->completed <= architecture->until) {
+            answered++;
+            rejected += it->expected != 0;
+        }
+    }
+    return answered > 0 ? rejected / answered : 0;
+}
+
 /* Clients that are idle in this part of the run keep their box, so that the others do not move. */
 static void add_clients(struct architecture *architecture, const struct run *run) {
     const struct scenario *scenario = run->scenario;
@@ -237,7 +254,14 @@ static void add_clients(struct architecture *architecture, const struct run *run
         if (has_operations(load_history(run->load), w)) {
             struct architecture_part *part = &architecture->parts[architecture->part_count++];
             *part = (struct architecture_part){.name = workload->name[0] != '\0' ? workload->name : "clients",
-                                               .count = workload->clients};
+                                               .count = workload->clients,
+                                               .rejected = architecture_rejected(architecture, run, w)};
+            if (part->rejected > 0) {
+                char share[AXIS_LABEL_BYTES];
+                add_note(part, false,
+                         format_value(share, sizeof share, UNIT_SHARE, part->rejected * (1 - call.failed / call.rate)),
+                         " rejected");
+            }
             add_waiting(part, &call, time / seconds_of(architecture));
             *call_between(architecture, call.from, call.to) = call;
         }

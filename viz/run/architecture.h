@@ -21,6 +21,7 @@ struct architecture_part { /* the clients of a workload, or a system */
     const struct moment_look *looks; /* states of its nodes at the end; NULL: clients */
     uint32_t first_node, count;      /* nodes or clients */
     double served;                   /* successful replies per second */
+    double rejected;                 /* for clients: the share of their answers that are rejections */
     double asked;                    /* calls to this part that finished, per second */
     double busy;                     /* share of its cores' time; 0 if its work takes no time */
     bool is_server;   /* a real server: calls to it are not counted, and `served` is the messages that it sends */
@@ -66,6 +67,8 @@ struct architecture *architecture_of_run(const struct run *run, sim_time moment)
 /* A copy whose nodes are as in `moment`, which may be later than the counted calls. */
 struct architecture *architecture_with_nodes(const struct architecture *architecture, const struct facts *facts,
                                              const struct moment *moment);
+/* The share of rejections among the answers that a workload has got in that time. */
+double architecture_rejected(const struct architecture *architecture, const struct run *run, uint32_t workload);
 void architecture_free(struct architecture *architecture);
 
 /* True if the calls take longer than a second (by Little's law). */

@@ -108,7 +108,7 @@ static struct phrase cache_behind(const struct run *run, const struct failure_gr
     return (of_load >> group->reason & 1) != 0 ? cold_cache_words(run, group->period) : phrase_of("%s", "");
 }
 
-/* Whoever waits for a row keeps a connection and a thread. */
+/* A request that waits for a row keeps a connection and a thread. */
 static struct phrase cause_behind(const struct run *run, const struct failure_group *group) {
     const uint32_t of_waits =
         1u << FAILURE_CONNECTIONS | 1u << FAILURE_POOL | 1u << FAILURE_THREADS | 1u << FAILURE_LOCK;

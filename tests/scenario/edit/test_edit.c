@@ -124,13 +124,13 @@ START_TEST(a_step_changes_its_verb_and_reads_a_list) {
     EXPECT_NO_TEXT("items");
     set("name:tables.db.lists", "messages");
     drawing_click(&drawing, "api", "+ Endpoint/that reads db.messages");
-    set("verb:systems.api.endpoints.action2.1", "increment"); /* a list is no counter */
+    set("verb:systems.api.endpoints.get.1", "increment"); /* a list is no counter */
     EXPECT_TEXT("{\"increment\": \"db.counts\"}");
     set("verb:systems.api.endpoints.action.1", "write"); /* nothing else uses its table */
     EXPECT_TEXT("{\"write\": \"db.messages\"}");
     drawing_click(&drawing, "systems.api.endpoints.action.1", "Move/Up");
     ck_assert_str_eq(json_get(drawing.answer, "step")->valuestring, "systems.api.endpoints.action.0");
-    connect_and_answer("api", "Connect to/a new database", "For each get2", "Count");
+    connect_and_answer("api", "Connect to/a new database", "For each get", "Count");
     EXPECT_TEXT("{\"increment\": \"db.counts\"}, {\"increment\": \"db2.counts\"}");
     expect_refusal("{\"do\": \"set\", \"setting\": \"verb:systems.api.endpoints.action.0\", \"value\": \"take\"}",
                    "no table");
