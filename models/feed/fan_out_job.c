@@ -3,7 +3,6 @@
 #include "models/feed/feed.h"
 
 #include <assert.h>
-#include <string.h>
 
 #define PATIENCE (2 * SIM_SECOND)     /* longest wait at an empty queue, and for a lost reply */
 #define PAUSE (100 * SIM_MILLISECOND) /* wait after a failure */
@@ -78,13 +77,9 @@ static void begin(struct node *node, struct feed *feed, const struct operation_p
 
 void feed_received(struct node *node, struct feed *feed, const struct reply *reply) {
     uint32_t count = 0;
-    const struct operation_part *parts = node_parts(node, reply->status == REPLY_OK ? reply->value : 0, &count);
-    struct operation_part jobs[PARTS_MOST]; /* copied, since parts may move when others are added */
+    const struct operation_part *jobs = node_parts(node, reply->status == REPLY_OK ? reply->value : 0, &count);
     feed->receiving = 0;
     feed->received = reply->value;
-    if (count > 0) {
-        memcpy(jobs, parts, count * sizeof *jobs);
-    }
     if (count > 0 && feed_params(node)->bug == FEED_BUG_EARLY) {
         acknowledge(node, feed, reply->value);
     }

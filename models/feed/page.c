@@ -5,8 +5,6 @@
  * after PARTS_LIFETIME, so clock skew cannot keep a page alive for long. */
 #include "models/feed/feed.h"
 
-#include <string.h>
-
 static bool has_cache(const struct feed *feed) {
     return feed->used[FEED_CACHE].places > 0;
 }
@@ -29,13 +27,11 @@ bool feed_page_answer(struct node *node, struct feed *feed, struct feed_task *lo
     load->has_failed = false;
     load->read_count = load->asked = 0;
     if (is_found) {
-        struct operation_part page[PARTS_MOST]; /* copied, since stored parts may move when more are added */
-        memcpy(page, parts, count * sizeof *page);
         feed_measure_work(node, FEED_READS, 1);
-        feed_mark_page(node, feed, load, page, count - 1);
+        feed_mark_page(node, feed, load, parts, count - 1);
         feed_task_end(node, feed, load,
                       (struct reply){.status = REPLY_OK,
-                                     .value = node_parts_lend(node, page, count - 1),
+                                     .value = node_parts_lend(node, parts, count - 1),
                                      .value_bytes = load->answer_bytes});
     }
     return is_found;

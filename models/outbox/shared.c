@@ -155,7 +155,7 @@ static bool take(struct node *node, struct outbox *outbox, int64_t recorded, int
 }
 
 static void choose_rows(struct node *node, struct outbox *outbox, int64_t found) {
-    struct operation_part reads[2 * OUTBOX_RELAYS_MOST] = {0}; /* parts may move when others are added */
+    struct operation_part reads[2 * OUTBOX_RELAYS_MOST] = {0};
     uint32_t count;
     const struct operation_part *parts = node_parts(node, found, &count);
     for (uint32_t i = 0; i < count; i++) {

@@ -37,15 +37,13 @@ void payments_find_work(struct node *node, struct payments *payments) {
 }
 
 static void on_work(struct node *node, struct payments *payments, const struct reply *reply) {
-    struct operation_part found[PAYMENTS_SLOTS]; /* a copy, because adding parts may move the existing ones */
     uint32_t count = 0;
-    const struct operation_part *parts = node_parts(node, reply->status == REPLY_OK ? reply->value : 0, &count);
+    const struct operation_part *found = node_parts(node, reply->status == REPLY_OK ? reply->value : 0, &count);
     payments->is_reading = false;
     if (count != PAYMENTS_SLOTS) {
         node_arm(node, PAYMENTS_TIMER_AGAIN, PAUSE);
         return;
     }
-    memcpy(found, parts, sizeof found);
     payments->is_ready = true;
     for (uint32_t i = 0; i < PAYMENTS_SLOTS && payments_params(node)->unsure == PAYMENTS_REPEAT; i++) {
         if ((payments->known >> i & 1) == 0) {

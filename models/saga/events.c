@@ -7,7 +7,6 @@
 #include "models/saga/saga.h"
 
 #include <assert.h>
-#include <string.h>
 
 #define QUEUE 1
 #define POLL (2 * SIM_SECOND)
@@ -118,11 +117,7 @@ void saga_event_acted(struct node *node, struct saga *saga, const struct saga_ta
 static void received(struct node *node, struct saga *saga, const struct reply *reply) {
     assert(saga->is_receiving);
     uint32_t count = 0;
-    const struct operation_part *parts = node_parts(node, reply->status == REPLY_OK ? reply->value : 0, &count);
-    struct operation_part events[PARTS_MOST]; /* a copy, because adding parts may move the existing ones */
-    if (count > 0) {
-        memcpy(events, parts, count * sizeof *events);
-    }
+    const struct operation_part *events = node_parts(node, reply->status == REPLY_OK ? reply->value : 0, &count);
     for (uint32_t i = 0; i < count; i++) {
         start_event(node, saga, &events[i]);
     }

@@ -155,8 +155,10 @@ bool cluster_digest_node(const struct cluster *cluster, node_id id, bool has_cra
 bool cluster_digest_parts(const struct cluster *cluster, uint64_t *hash) {
     const struct parts *parts = &cluster->parts;
     *hash = parts->span_count;
-    for (uint32_t i = 0; i < parts->item_count; i++) {
-        *hash = hash_add(*hash, digest_part(&parts->items[i]));
+    for (uint32_t span = 0; span < parts->span_count; span++) {
+        for (uint32_t i = 0; i < parts->spans[span].count; i++) {
+            *hash = hash_add(*hash, digest_part(&parts->spans[span].items[i]));
+        }
     }
     return cluster->lent.end == 0; /* the numbers of lent parts are temporary, so they cannot be hashed */
 }

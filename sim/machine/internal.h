@@ -335,9 +335,10 @@ struct inside {
 /* Parts of operations, and lists that transactions append to; parts.c. The `places` are open-addressing hash tables
  * that hold numbers plus 1. */
 struct parts {
-    struct operation_part *items; /* the items of all spans, one after the other */
+    struct operation_part *spare; /* the rest of the newest block of items */
     struct parts_span {
-        uint32_t first, count;
+        const struct operation_part *items;
+        uint32_t count;
     } * spans;
     struct appended_list {
         int64_t list, element; /* `list` is the previous one with `element` appended */
@@ -346,7 +347,7 @@ struct parts {
         uint32_t greatest; /* number of the list that ends with the greatest element; UINT32_MAX: unknown */
     } * lists;
     uint32_t *places, *list_places;
-    uint32_t item_count, item_capacity, span_count, span_capacity, place_count;
+    uint32_t spare_count, span_count, span_capacity, place_count;
     uint32_t list_count, list_capacity, list_place_count;
 };
 
@@ -358,6 +359,8 @@ struct lent {
     struct operation_part *items;
     uint64_t first, end;
     uint32_t capacity;
+    struct operation_part *outgrown; /* the ring before it doubled, which the event that doubled it may still read */
+    sim_time outgrown_at;
 };
 
 /* Parts that are kept until they are replaced (parts.c). */

@@ -86,10 +86,16 @@ static void lend_more(struct cluster *cluster) {
     for (uint64_t i = before.first; i < before.end; i++) {
         lent->items[lent_place(lent, i)] = before.items[lent_place(&before, i)];
     }
-    arena_free(cluster->arena, before.items, before.capacity * sizeof *before.items);
+    lent->outgrown = before.items;
+    lent->outgrown_at = world_now(cluster->world);
 }
 
-static void take_back(struct lent *lent, sim_time now) {
+static void take_back(struct cluster *cluster, sim_time now) {
+    struct lent *lent = &cluster->lent;
+    if (lent->outgrown != NULL && lent->outgrown_at < now) {
+        arena_free(cluster->arena, lent->outgrown, lent->capacity / 2 * sizeof *lent->outgrown);
+        lent->outgrown = NULL;
+    }
     while (lent->first < lent->end && lent->items[lent_place(lent, lent->first)].expected < now) {
         lent->first += (uint64_t)lent->items[lent_place(lent, lent->first)].value + 1;
     }
@@ -101,7 +107,7 @@ int64_t node_parts_lend(struct node *node, const struct operation_part *parts, u
     if (count == 0 || count > PARTS_MOST) {
         return 0;
     }
-    take_back(lent, now);
+    take_back(node->cluster, now);
     while (lent->end + 2 * PARTS_MOST + 2 > lent->first + lent->capacity) {
         lend_more(node->cluster);
     }
@@ -153,7 +159,22 @@ int64_t node_parts_replace(struct node *node, int64_t before, const struct opera
 
 static uint64_t hash_of_span(const struct parts *parts, uint32_t number) {
     const struct parts_span *span = &parts->spans[number];
-    return hash_parts(parts->items + span->first, span->count);
+    return hash_parts(span->items, span->count);
+}
+
+/* The copy never moves, because models read parts while they add others. */
+static struct parts_span copy_parts(struct cluster *cluster, const struct operation_part *added, uint32_t count) {
+    enum { LARGE_BLOCK = 1024 };
+    struct parts *parts = &cluster->parts;
+    if (parts->spare_count < count) {
+        parts->spare_count = parts->span_count < LARGE_BLOCK ? PARTS_MOST : LARGE_BLOCK;
+        parts->spare = arena_alloc(cluster->arena, parts->spare_count * sizeof *parts->spare);
+    }
+    assert(count <= parts->spare_count);
+    const struct parts_span span = {memcpy(parts->spare, added, count * sizeof *added), count};
+    parts->spare += count;
+    parts->spare_count -= count;
+    return span;
 }
 
 int64_t cluster_parts_add(struct cluster *cluster, const struct operation_part *added, uint32_t count) {
@@ -165,19 +186,13 @@ int64_t cluster_parts_add(struct cluster *cluster, const struct operation_part *
     uint32_t at = (uint32_t)hash_parts(added, count) & (parts->place_count - 1);
     for (; parts->places[at] != 0; at = (at + 1) & (parts->place_count - 1)) {
         const struct parts_span *span = &parts->spans[parts->places[at] - 1];
-        if (span->count == count && is_same(parts->items + span->first, added, count)) {
+        if (span->count == count && is_same(span->items, added, count)) {
             return parts->places[at];
         }
     }
-    struct parts_span span = {parts->item_count, count};
-    for (uint32_t i = 0; i < count; i++) {
-        parts->items = arena_array_reserve(cluster->arena, parts->items, parts->item_count, &parts->item_capacity,
-                                           sizeof *parts->items);
-        parts->items[parts->item_count++] = added[i];
-    }
     parts->spans = arena_array_reserve(cluster->arena, parts->spans, parts->span_count, &parts->span_capacity,
                                        sizeof *parts->spans);
-    parts->spans[parts->span_count++] = span;
+    parts->spans[parts->span_count++] = copy_parts(cluster, added, count);
     parts->places[at] = parts->span_count;
     return parts->span_count;
 }
@@ -194,7 +209,7 @@ const struct operation_part *cluster_parts(const struct cluster *cluster, int64_
     }
     bool is_known = number > 0 && number <= parts->span_count;
     *count = is_known ? parts->spans[number - 1].count : 0;
-    return is_known ? parts->items + parts->spans[number - 1].first : NULL;
+    return is_known ? parts->spans[number - 1].items : NULL;
 }
 
 int64_t node_parts_add(struct node *node, const struct operation_part *parts, uint32_t count) {

@@ -172,10 +172,27 @@ START_TEST(what_a_client_gets_is_not_ignored) {
 }
 END_TEST
 
+START_TEST(parts_stay_readable_while_others_are_added) {
+    int64_t (*const add)(struct node *, const struct operation_part *, uint32_t) =
+        _i == 0 ? node_parts_add : node_parts_lend;
+    static int64_t numbers[200000];
+    numbers[0] = add(lab.nodes[0], &(struct operation_part){.kind = OP_WRITE}, 1);
+    uint32_t changed = 0, count;
+    for (uint32_t i = 1; i < sizeof numbers / sizeof numbers[0]; i++) {
+        const struct operation_part *held = node_parts(lab.nodes[0], numbers[i / 2], &count);
+        numbers[i] = add(lab.nodes[0], &(struct operation_part){.kind = OP_WRITE, .value = i}, 1);
+        changed += held->value != i / 2;
+        arena_alloc(lab.cluster->arena, 8); /* so that no array can grow in place */
+    }
+    ck_assert_uint_eq(changed, 0);
+}
+END_TEST
+
 static Suite *make_suite(void) {
     TCase *tests = tcase_create("parts");
     tcase_add_checked_fixture(tests, set_up, tear_down);
     tcase_add_test(tests, what_is_lent_is_there_for_its_time_and_then_gone);
+    tcase_add_loop_test(tests, parts_stay_readable_while_others_are_added, 0, 2);
     tcase_add_test(tests, nothing_and_too_much_are_not_lent);
     tcase_add_test(tests, replaced_parts_are_gone_and_their_memory_is_used_again);
     tcase_add_test(tests, a_list_is_read_from_its_end);
