@@ -141,9 +141,9 @@ uint32_t load_count_messages(const struct load *load, const struct operation *tr
 }
 
 void load_end_messages(struct load *load, uint32_t transaction) {
-    const struct operation *ended = &load->history.operations[transaction];
+    struct operation *ended = load_operation(load, transaction);
     uint32_t count = load_count_messages(load, ended);
-    for (struct operation *message = &load->history.operations[transaction + 1]; count-- > 0; message++) {
+    for (struct operation *message = ended + 1; count-- > 0; message++) {
         message->outcome = ended->outcome;
         message->completed = ended->completed;
         message->served_by = ended->served_by;
