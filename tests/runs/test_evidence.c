@@ -1,6 +1,4 @@
 /* Verdicts on whole systems: some must be reported, some must not, and some cannot be decided. */
-#include "sim/measure/data/lost.h"
-#include "sim/measure/internal.h"
 #include "sim/run/run.h"
 #include "tests/runs/toy.h"
 
@@ -158,10 +156,8 @@ START_TEST(copies_in_flight_are_no_violation) {
             "'kind': 'kv', 'arrivals': {'poisson': '200/s'}}, 'expect': [{'check': 'convergence'}],"
             " 'faults': [{'at': '4.5s', 'for': '300ms', 'partition': {'isolate': 'store/1'}}]}");
     const struct window *all = measures_find_window(run->measures, "all");
-    const struct finals finals = final_values(run->measures);
-    const struct filter filter = {&run->measures->evidence, all, FILTER_ANY, FILTER_ANY, FILTER_ANY};
     struct remains at_once = {0};
-    ck_assert(lost_divergent_keys(&filter, lazy_key_histories(run->measures), &finals, 0, &at_once));
+    ck_assert(measures_divergent(run->measures, 0, &at_once));
     ck_assert_uint_gt(at_once.wrong, 0);
     double divergent = 1;
     ck_assert(measures_value(run->measures, "divergent.keys", all, &divergent));

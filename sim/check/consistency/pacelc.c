@@ -156,7 +156,7 @@ static bool tell_inconsistency(const struct pacelc_evidence *evidence, enum pace
     return true;
 }
 
-/* What keeps a side that falls short from being PC; NULL: nothing. */
+/* Some side does not serve. Returns why that is too little evidence for PC, or NULL if it is enough. */
 static const char *find_doubt(const struct pacelc_evidence *evidence, enum pacelc_else otherwise) {
     if (evidence->unchecked_replies > 0) {
         return "the label cannot judge the consistency of these kinds of operation";
@@ -261,7 +261,7 @@ static enum pacelc_else judge_else(const struct pacelc_evidence *evidence, struc
         return PACELC_ELSE_CONSISTENT;
     }
     if (evidence->chances >= PACELC_CHANCES) {
-        text_add(why, ", although %" PRIu64 " closely followed a write. The model does not guarantee that",
+        text_add(why, ", although %" PRIu64 " closely followed a write. Another run may still have stale reads",
                  evidence->chances);
         return PACELC_ELSE_CONSISTENT;
     }

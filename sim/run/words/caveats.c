@@ -68,7 +68,7 @@ static void keep_longer(sim_time *longest, sim_time trip) {
     }
 }
 
-/* Of the leaders that were elected, and of the best candidate at the start and after each fault. */
+/* The longest round trip to a quorum. It looks at each leader, and at the best candidate whenever a fault begins. */
 static sim_time longest_round_trip(const struct run *run, const struct system_config *system) {
     sim_time longest = 0;
     keep_longer(&longest, best_round_trip(run, system, 0));
