@@ -464,7 +464,7 @@ test('runs-audit-all', find_program('runs/audit/audit'), args: [spacelike, audit
 # The event queue compared with its reference.
 test_queue_reference = executable('runs_test_queue_reference', 'runs/test_queue_reference.c',
   dependencies: [simulator, models])
-test('runs-test_queue_reference', test_queue_reference, args: meson.project_source_root() / 'scenarios', protocol: 'tap',
+test('runs-test_queue_reference', test_queue_reference, args: [files('data/runs/hashes.txt'), scenarios_folder], protocol: 'tap',
   suite: 'full')
 
 # Scripts that print TAP.
@@ -655,10 +655,7 @@ test('command-run-slow_run', find_program('command/run/slow_run'), args: spaceli
 
 test('learn-traces-way_back-templates', find_program('learn/traces/way_back'), args: [spacelike, '--templates'], protocol: 'tap',
   suite: 'full')
-foreach part : range(1, 9)
-  test('learn-traces-way_back-all-part@0@'.format(part), find_program('learn/traces/way_back'),
-    args: [spacelike, '--all', '@0@/8'.format(part)], protocol: 'tap', suite: 'full')
-endforeach
+test('learn-traces-way_back-rows', find_program('learn/traces/way_back'), args: [spacelike, '--in-turn'], protocol: 'tap', suite: 'full')
 test('search-hunt-known_designs', find_program('search/hunt/known_designs'), args: [spacelike, '1-5', '30'], protocol: 'tap', suite: 'quick')
 test('search-hunt-known_designs-all', find_program('search/hunt/known_designs'), args: [spacelike, '1-100', '200'], protocol: 'tap',
   suite: 'full')

@@ -7,6 +7,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+TURN = int(os.environ.get("SPACELIKE_TURN", 0))
 _count = 0
 
 
@@ -47,8 +48,8 @@ def differences(path, texts):
 def seeds_in_turn(count):
     """This commit's tenth of the seeds from 1 to count. tests/run chooses it."""
     assert count % 10 == 0
-    turn, size = int(os.environ.get("SPACELIKE_TURN", 0)), count // 10
-    return range(turn * size + 1, (turn + 1) * size + 1)
+    size = count // 10
+    return range(TURN * size + 1, (TURN + 1) * size + 1)
 
 
 def lacks_libraft(program):

@@ -6,6 +6,7 @@
  * duplicates or replaces pieces. The environment variable FUZZ_ROUNDS sets the number of rounds. */
 #include "sim/base/draw.h"
 #include "sim/check/recorded/judge.h"
+#include "tests/fuzz/rounds.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -164,13 +165,12 @@ static size_t mutate(char *bytes, size_t size, struct draw *draw) {
 
 int main(int argc, char **argv) {
     static char seed[MOST_BYTES], bytes[MOST_BYTES];
-    const char *asked = getenv("FUZZ_ROUNDS");
-    uint64_t rounds = asked == NULL ? ROUNDS : strtoull(asked, NULL, 10);
+    uint64_t rounds = rounds_count(ROUNDS);
     printf("1..%d\n", argc - 1); /* first, so that a crash shows up as missing cases */
     for (int i = 1; i < argc; i++) {
         size_t seed_size = 1 + read_seed(argv[i], seed + 1);
         for (uint64_t round = 0; round < rounds / (uint64_t)(argc - 1) + JUDGE_MODEL_COUNT; round++) {
-            struct draw draw = draw_at(draw_key((uint64_t)i, DRAW_TEST, 1), round);
+            struct draw draw = draw_at(draw_key((uint64_t)i, DRAW_TEST, 1), rounds_first() + round);
             bool is_seed = round < JUDGE_MODEL_COUNT; /* undamaged, by each model */
             memcpy(bytes, seed, seed_size);
             size_t size = is_seed ? seed_size : mutate(bytes, seed_size, &draw);

@@ -12,6 +12,7 @@
 #include "sim/scenario/scenario.h"
 #include "sim/scenario/source.h"
 #include "tests/fuzz/mutate.h"
+#include "tests/fuzz/rounds.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -129,14 +130,13 @@ static const char *const words[] = {
 
 int main(int count, char **paths) {
     static char seed[MUTATE_MOST_BYTES], bytes[MUTATE_MOST_BYTES];
-    const char *wanted = getenv("FUZZ_ROUNDS");
-    uint64_t rounds = wanted != NULL ? strtoull(wanted, NULL, 10) : ROUNDS;
+    uint64_t rounds = rounds_count(ROUNDS);
     printf("1..%d\n", count - 1); /* first, so that a crash shows up as missing cases */
     for (int i = 1; i < count; i++) {
         size_t seed_size = mutate_read(paths[i], seed);
         LLVMFuzzerTestOneInput((const uint8_t *)seed, seed_size);
         for (uint64_t round = 0; round < rounds; round++) {
-            struct draw draw = draw_at(draw_key((uint64_t)i, DRAW_TEST, 2), round);
+            struct draw draw = draw_at(draw_key((uint64_t)i, DRAW_TEST, 2), rounds_first() + round);
             size_t size = seed_size;
             memcpy(bytes, seed, seed_size);
             for (uint64_t left = 1 + draw_below(&draw, 2); left > 0; left--) {

@@ -8,6 +8,7 @@
 #include "sim/format/json.h"
 #include "sim/run/run.h"
 #include "tests/fuzz/mutate.h"
+#include "tests/fuzz/rounds.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -140,15 +141,14 @@ static bool try_round(struct draw *draw, const char *seed, size_t size) {
 
 int main(int count, char **paths) {
     static char seed[MUTATE_MOST_BYTES];
-    const char *wanted = getenv("FUZZ_ROUNDS");
-    uint64_t rounds = wanted != NULL ? strtoull(wanted, NULL, 10) : ROUNDS;
+    uint64_t rounds = rounds_count(ROUNDS);
     printf("1..%d\n", count - 1); /* first, so that a crash shows up as missing cases */
     for (int i = 1; i < count; i++) {
         size_t size = mutate_read(paths[i], seed);
         bool is_valid = try_text(seed, size);
         unsigned long long accepted = 0;
         for (uint64_t round = 0; round < rounds && is_valid; round++) {
-            struct draw draw = draw_at(draw_key((uint64_t)i, DRAW_TEST, 0), round);
+            struct draw draw = draw_at(draw_key((uint64_t)i, DRAW_TEST, 0), rounds_first() + round);
             accepted += try_round(&draw, seed, size);
         }
         printf("%s %d - %llu mutations of design %d, of which %llu ran\n", accepted > 0 ? "ok" : "not ok", i,

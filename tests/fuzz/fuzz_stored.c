@@ -10,6 +10,7 @@
 #include "sim/study/reproduction/reproduction.h"
 #include "sim/study/sweep/requested_seeds.h"
 #include "tests/fuzz/mutate.h"
+#include "tests/fuzz/rounds.h"
 #include "viz/many/many.h"
 #include "viz/run/saved_run.h"
 
@@ -163,7 +164,7 @@ static void fuzz(int kind, uint64_t rounds) {
     size_t seed_size = mutate_read(kinds[kind].file, seed);
     check(kind, true);
     for (uint64_t round = 0; round < rounds; round++) {
-        struct draw draw = draw_at(draw_key((uint64_t)kind + 1, DRAW_TEST, 2), round);
+        struct draw draw = draw_at(draw_key((uint64_t)kind + 1, DRAW_TEST, 2), rounds_first() + round);
         size_t size = seed_size;
         memcpy(bytes, seed, seed_size);
         for (uint64_t left = 1 + draw_below(&draw, 4); left > 0; left--) {
@@ -192,8 +193,7 @@ static void enter_copy(char *folder, char **sources, int count) {
 
 int main(int count, char **arguments) {
     char folder[] = "/tmp/fuzz.XXXXXX", command[64];
-    const char *asked = getenv("FUZZ_ROUNDS");
-    uint64_t rounds = asked != NULL ? strtoull(asked, NULL, 10) : ROUNDS;
+    uint64_t rounds = rounds_count(ROUNDS);
     enter_copy(folder, arguments + 1, count - 1);
     models = (struct model_list){.models = model_registry, .count = model_registry_count};
     gsl_set_error_handler_off();   /* as the program does */

@@ -4,7 +4,7 @@
  *
  * usage: traces.mjs SPACELIKE MODULE SCENARIO...
  */
-import { execFileSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInThisContext } from 'node:vm';
@@ -64,15 +64,20 @@ async function traceInPage(path, isWide) {
     }
 }
 
+/** The test `scenarios` compares these traces with the program's. */
+const stored = readFileSync('tests/data/runs/hashes.txt', 'utf8').split('\n').map(line => line.split(' '));
+
+/** @param {string} path */
+function traceInProgram(path) {
+    const known = stored.find(words => words.length === 2 && words[0] === path);
+    if (known && !path.startsWith('scenarios/program/')) return known[1];
+    const { stdout } = spawnSync(program, ['run', path, '--program', `node ${node}`], { encoding: 'utf8' });
+    return stdout.match(/trace ([0-9a-f]{16})/)?.[1];
+}
+
 let failed = 0;
 for (const [index, path] of scenarios.entries()) {
-    let expected = '';
-    try {
-        expected = execFileSync(program, ['run', path, '--program', `node ${node}`], { encoding: 'utf8' });
-    } catch (error) {
-        expected = /** @type {any} */ (error).stdout; /* a violation that the scenario does not expect */
-    }
-    const trace = expected.match(/trace ([0-9a-f]{16})/)?.[1], found = await traceInPage(path, false);
+    const trace = traceInProgram(path), found = await traceInPage(path, false);
     const isGood = trace !== undefined && trace === found;
     failed += isGood ? 0 : 1;
     console.log(`${isGood ? 'ok' : 'not ok'} ${index + 1} - ${path}`);
