@@ -57,13 +57,14 @@ static const struct field regions_fields[] = {
      .type = FIELD_CUSTOM,
      .schema = "{\"type\": \"array\", \"minItems\": 1, \"items\": {\"type\": \"string\"}}",
      .expected = "an array of names",
-     .meaning = "Names of the regions"},
+     .meaning = "Names of your own regions, without spaces: [\"frankfurt\", \"sao-paulo\"]"},
     {.name = "round_trip",
      .type = FIELD_CUSTOM,
      .schema = "{\"type\": \"array\", \"items\": {\"type\": \"array\", \"items\": {\"$ref\": \"#/$defs/duration\"}}}",
      .expected = "an array of arrays of durations, a row and a column for each region",
      .meaning = "Round-trip times from the row's region to the column's, with a row and a column per name. One way "
-                "takes half. May be asymmetric"},
+                "takes half. May be asymmetric. The diagonal applies within a region: "
+                "[[\"1ms\", \"205ms\"], [\"205ms\", \"1ms\"]]"},
     {.name = "jitter",
      .type = FIELD_DIST,
      .offset = offsetof(struct network_config, region_jitter),
@@ -220,11 +221,12 @@ static void read_region_names(struct reader *reader, const cJSON *item) {
     uint32_t count = reader_array(reader, item, 1, 1000, "names of regions");
     if (count != UINT32_MAX) {
         const char **names = reader_alloc(reader, count, sizeof *names);
-        bool is_good = true;
+        bool is_good = true, has_names = true; /* a bad name is kept, so that its uses are no further errors */
         const cJSON *child = item->child;
         for (uint32_t i = 0; i < count; i++, child = child->next) {
             size_t inner = reader_enter_element(reader, i);
             names[i] = reader_text(reader, child, "the name of a region");
+            has_names = has_names && names[i] != NULL;
             is_good =
                 names[i] != NULL && reader_check_name(reader, child, false, names[i], reader_target_words) && is_good;
             for (uint32_t j = 0; j < i && is_good; j++) {
@@ -235,7 +237,7 @@ static void read_region_names(struct reader *reader, const cJSON *item) {
             reader_leave(reader, inner);
         }
         reader->scenario->network.regions = names;
-        reader->scenario->network.region_count = is_good ? count : 0;
+        reader->scenario->network.region_count = has_names ? count : 0;
     }
     reader_leave(reader, mark);
 }
