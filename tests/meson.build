@@ -707,7 +707,7 @@ endforeach
 
 foreach part : ['templates=0-99', 'wander=turn']
   test('viz-web-page-' + part.replace('=', '-'), find_program('viz/web/page'),
-    args: [spacelike, meson.project_build_root(), part], protocol: 'tap', suite: 'full', priority: -5)
+    args: [spacelike, meson.project_build_root(), part], protocol: 'tap', suite: 'full', priority: 10)
 endforeach
 
 test('viz-web-scripts', find_program('viz/web/scripts'), args: meson.project_build_root(), protocol: 'tap',
@@ -723,12 +723,12 @@ endforeach
 
 # Sweeps over many machines, with GNU parallel and Slurm, if they are installed.
 foreach name : ['study/sweep/parallel', 'slurm/run']
-  test(name.replace('/', '-'), find_program(name), args: spacelike, protocol: 'tap', suite: 'full', is_parallel: false)
+  test(name.replace('/', '-'), find_program(name), args: spacelike, protocol: 'tap', suite: 'full', priority: -10, is_parallel: false)
 endforeach
 
 # Three real services collapse and are cured as predicted. They run on real timers, so nothing else runs meanwhile.
 test('command-hunt-real_collapse', find_program('command/hunt/real_collapse'), args: spacelike, protocol: 'tap', suite: 'full',
-  is_parallel: false)
+  priority: -10, is_parallel: false)
 
 # How often a comparison with a baseline is wrong. You can pass other scenarios by hand; each takes a minute or two.
 baseline_rates = executable('study_baseline_rates', 'study/baseline/baseline_rates.c', dependencies: [simulator, models])
@@ -736,7 +736,8 @@ test('study-baseline_rates', baseline_rates, protocol: 'tap', suite: 'full',
   args: files('../scenarios/balancer/fork-join.json', '../scenarios/quorum/slow-replica.json',
     '../scenarios/raft/disruptive-server.json'))
 
-test('study-stored_baseline', find_program('study/baseline/stored_baseline'), args: spacelike, protocol: 'tap', suite: 'full')
+test('study-stored_baseline', find_program('study/baseline/stored_baseline'), args: spacelike, protocol: 'tap', suite: 'full',
+  priority: 10)
 
 # Every scenario meets its expectations: with its own seed, and with twenty seeds in the full suite.
 test('study-capacity', find_program('study/capacity/capacity'), args: spacelike, protocol: 'tap', suite: 'strict')
