@@ -13,28 +13,20 @@ static const sim_time memory = 30 * SIM_SECOND;       /* older messages are not 
 
 /* ---- An interesting moment ---- */
 
-/* Number of messages in flight and inputs at cores. */
-static uint32_t liveliness(const struct moment *moment) {
-    uint32_t count = moment->transit_count;
-    for (uint32_t i = 0; i < moment->node_count; i++) {
-        count += moment->nodes[i].busy + moment->nodes[i].waiting;
-    }
-    return count;
-}
-
 /* Steps through the events after the requested time, to the moment with the most activity. */
 static struct moment *livelier_moment(struct scene *scene, sim_time until) {
     struct moment *best = tracer_moment(scene->tracer);
+    uint64_t ended = 0;
+    uint32_t most = tracer_activity(scene->tracer, &ended);
     for (uint32_t i = 0; i < MOST_TRIES && world_now(scene->run->world) < until; i++) {
         if (run_advance(scene->run, until, 1) == 0) {
             break;
         }
-        struct moment *moment = tracer_moment(scene->tracer);
-        if (liveliness(moment) > liveliness(best)) {
+        const uint32_t activity = tracer_activity(scene->tracer, &ended);
+        if (activity > most) {
+            most = activity;
             moment_free(best);
-            best = moment;
-        } else {
-            moment_free(moment);
+            best = tracer_moment(scene->tracer);
         }
     }
     return best;

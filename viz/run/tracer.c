@@ -238,9 +238,6 @@ static void take_node(const struct tracer *tracer, node_id id, struct moment_nod
     node->end = record->end;
     node->commit = record->commit;
     node->applied = record->applied;
-    node->parts = record->parts;
-    node->part_count = record->count;
-    node->last_entries = record->last_entries;
     node->reported_at = record->has_reported ? record->reported_at : -1;
     node->doubted_by = record->doubted_by;
     node->given_up_by = record->given_up_by;
@@ -249,6 +246,27 @@ static void take_node(const struct tracer *tracer, node_id id, struct moment_nod
         node->waiting = line.waiting;
         node->busy = line.busy;
         node->cores = line.cores;
+    }
+}
+
+static void copy_logs(const struct tracer *tracer, struct moment *moment) {
+    size_t count = 0;
+    for (node_id id = 0; id < moment->node_count; id++) {
+        count += tracer->nodes[id].count;
+    }
+    moment->log_parts = memory_new(count + 1, sizeof *moment->log_parts);
+    moment->log_entries = memory_new(moment->node_count, sizeof tracer->nodes->last_entries);
+    struct log_part *parts = moment->log_parts;
+    for (node_id id = 0; id < moment->node_count; id++) {
+        const struct node_record *record = &tracer->nodes[id];
+        struct log_entry *entries = moment->log_entries + (size_t)id * LOG_LAST_ENTRIES;
+        memcpy(entries, record->last_entries, sizeof record->last_entries);
+        moment->nodes[id].last_entries = entries;
+        moment->nodes[id].parts = parts;
+        moment->nodes[id].part_count = record->count;
+        for (uint32_t i = 0; i < record->count; i++) {
+            *parts++ = record->parts[i];
+        }
     }
 }
 
@@ -289,6 +307,7 @@ struct moment *tracer_moment(const struct tracer *tracer) {
     for (node_id id = 0; id < moment->node_count; id++) {
         take_node(tracer, id, &moment->nodes[id]);
     }
+    copy_logs(tracer, moment);
     moment->cuts = copy_cuts(tracer->run->cluster, moment->node_count);
     take_operations(tracer, moment);
     find_pipeline(tracer, moment);
@@ -308,9 +327,31 @@ void moment_free(struct moment *moment) {
     if (moment != NULL) {
         free(moment->nodes);
         free(moment->cuts);
+        free(moment->log_parts);
+        free(moment->log_entries);
         free((void *)(uintptr_t)moment->transits);
         free(moment);
     }
+}
+
+uint32_t tracer_activity(const struct tracer *tracer, uint64_t *ended) {
+    const sim_time now = world_now(tracer->run->world);
+    const uint64_t oldest = tracer->transit_total - tracer_kept(tracer);
+    uint32_t count = 0;
+    for (uint64_t i = *ended > oldest ? *ended : oldest; i < tracer->transit_total; i++) {
+        if (tracer->transits[i % tracer->most].ends > now) {
+            count++;
+        } else if (count == 0) {
+            *ended = i + 1;
+        }
+    }
+    for (node_id id = 0; id < tracer->node_count; id++) {
+        const struct queue_line line = cluster_queue_line(tracer->run->cluster, id);
+        if (line.has_service) {
+            count += line.busy + line.waiting;
+        }
+    }
+    return count;
 }
 
 /* ---- A slice ---- */

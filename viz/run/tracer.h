@@ -86,6 +86,8 @@ struct moment {
     const struct message_transit *transits; /* messages in flight; a lost one stays until it would have arrived */
     uint32_t transit_count;
     const struct moment_fade *fade; /* NULL: no fading */
+    struct log_part *log_parts;     /* the nodes point into these two */
+    struct log_entry *log_entries;
 };
 
 struct trace_slice_event {
@@ -143,9 +145,13 @@ void tracer_restore(struct tracer *tracer, const struct tracer_notes *notes);
 size_t tracer_notes_bytes(const struct tracer_notes *notes);
 void tracer_notes_free(struct tracer_notes *notes);
 
-/* The current state of the run. Valid until the run continues; free with moment_free. */
+/* A copy of the current state of the run. Free it with moment_free. */
 struct moment *tracer_moment(const struct tracer *tracer);
 void moment_free(struct moment *moment);
+
+/* The number of messages in flight and of inputs at cores. `ended` starts at 0, and lets later calls skip the oldest
+ * messages, which have arrived. */
+uint32_t tracer_activity(const struct tracer *tracer, uint64_t *ended);
 
 /* The recorded events of the `span` before `until`. If `span` is 0, goes back far enough for `most` messages between
  * nodes. Free with trace_slice_free. */
