@@ -295,6 +295,15 @@ static enum exit_status show_survey(struct survey *survey) {
 }
 
 enum exit_status gameday_atlas(const struct invocation *line) {
+    const struct option_list sets = option_list(line, "--set");
+    for (uint32_t i = 0; i < sets.count; i++) {
+        if (cut_plan_replaces(sets.items[i])) {
+            return usage_error(
+                line->command,
+                "--set %s has no effect with --partitions, which chooses the faults and the end of each run",
+                sets.items[i]);
+        }
+    }
     for (int form = 0; form < FORMS; form++) {
         if (option_given(line, picture_options[form]) && canvas_refusal((enum canvas_form)form) != NULL) {
             return usage_error(line->command, "%s", canvas_refusal((enum canvas_form)form));

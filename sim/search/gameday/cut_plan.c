@@ -63,6 +63,17 @@ static void expect_safety(const struct scenario *scenario, cJSON *root) {
     }
 }
 
+bool cut_plan_replaces(const char *set) {
+    static const char *const replaced[] = {"duration", "faults", "phases", "workload.until"};
+    for (size_t i = 0; i < sizeof replaced / sizeof replaced[0]; i++) {
+        const size_t length = strlen(replaced[i]);
+        if (strncmp(set, replaced[i], length) == 0 && strchr(".[=", set[length]) != NULL) {
+            return true;
+        }
+    }
+    return strncmp(set, "workloads", strlen("workloads")) == 0 && strstr(set, ".until=") != NULL;
+}
+
 static struct scenario *without_faults(const struct scenario *scenario, const struct model_list *models,
                                        sim_time duration, struct text *error) {
     static const char *const dropped[] = {"faults", "phases",  "question", "answer",

@@ -71,6 +71,7 @@ bool cut_plan_make(struct cut_plan *plan, const struct scenario *scenario, const
                    struct text *error);
 void cut_plan_rest(struct cut_plan *plan); /* frees the run; the next trial makes it again */
 void cut_plan_free(struct cut_plan *plan);
+bool cut_plan_replaces(const char *set); /* whether a plan discards what this PATH=VALUE sets */
 
 bool cut_has_hub(const struct cut_plan *plan, const struct shape *shape); /* some voter reaches a quorum */
 /* Positions of a quorum whose nodes all reach each other; 0: there is none. */
