@@ -153,7 +153,7 @@ static struct face face_of_users(const struct glance *glance, uint32_t workload,
     if (p99 >= slow_s) {
         return (struct face){phrase_of("p99 %s", phrase_seconds(p99).text), rate, true};
     }
-    const double rejected = architecture_rejected(glance->architecture, glance->run, workload);
+    const double rejected = glance->architecture->parts[call->from].rejected;
     if (rejected > 0) {
         return (struct face){rate, phrase_of("%s rejected", phrase_share(rejected).text), false};
     }

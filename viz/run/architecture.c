@@ -227,7 +227,8 @@ static bool has_operations(const struct history *history, uint32_t workload) {
     return false;
 }
 
-double architecture_rejected(const struct architecture *architecture, const struct run *run, uint32_t workload) {
+/* The share of rejections among the answers that a workload has got in that time. */
+static double rejected_share(const struct architecture *architecture, const struct run *run, uint32_t workload) {
     if (run->scenario->design == NULL) {
         return 0;
     }
@@ -255,7 +256,7 @@ static void add_clients(struct architecture *architecture, const struct run *run
             struct architecture_part *part = &architecture->parts[architecture->part_count++];
             *part = (struct architecture_part){.name = workload->name[0] != '\0' ? workload->name : "clients",
                                                .count = workload->clients,
-                                               .rejected = architecture_rejected(architecture, run, w)};
+                                               .rejected = rejected_share(architecture, run, w)};
             if (part->rejected > 0) {
                 char share[AXIS_LABEL_BYTES];
                 add_note(part, false,

@@ -67,8 +67,6 @@ struct architecture *architecture_of_run(const struct run *run, sim_time moment)
 /* A copy whose nodes are as in `moment`, which may be later than the counted calls. */
 struct architecture *architecture_with_nodes(const struct architecture *architecture, const struct facts *facts,
                                              const struct moment *moment);
-/* The share of rejections among the answers that a workload has got in that time. */
-double architecture_rejected(const struct architecture *architecture, const struct run *run, uint32_t workload);
 void architecture_free(struct architecture *architecture);
 
 /* True if the calls take longer than a second (by Little's law). */

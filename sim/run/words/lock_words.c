@@ -105,12 +105,14 @@ struct phrase lock_queue_words(const struct run *run, struct interval period) {
     struct phrase words = {""};
     for (uint32_t i = 0; i < groups.count && words.text[0] == '\0'; i++) {
         const struct lock_group *group = &groups.items[i];
+        if (group->time_share < telling_share) {
+            continue;
+        }
         const struct lock_hold hold = lock_hold_of(run, group->table, group->holder, period);
-        if (group->time_share >= telling_share && hold.mean > 0) {
+        if (hold.mean > 0) {
             words = phrase_of("Requests queue for a row of %s, which each %s locks for %s%s.",
                               design->tables[group->table].name, handler_name(design, group->holder).text,
-                              phrase_time(hold.mean).text,
-                              hold.is_statement ? ": for its commit, but not for the work before" : "");
+                              phrase_time(hold.mean).text, hold.is_statement ? " while it commits" : "");
         }
     }
     free(groups.items);
