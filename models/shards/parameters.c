@@ -73,7 +73,8 @@ const struct parameter shards_parameters[] = {
     SPACELIKE_PARAM_COUNT(struct shards_params, moves, "1", 1, 65536, "Slots that each router moves at the same time."),
     SPACELIKE_PARAM_DURATION(
         struct shards_params, retry, "5ms", 1e-6, 1000,
-        "Time after which a request that found a slot locked tries again: drawn between half of this and all of it."),
+        "Time after which a request that found a slot locked tries again: drawn between half of this and all of it. "
+        "A transaction or move that fails waits up to twice as long each time, at most 256 times this."),
     SPACELIKE_PARAM_DURATION(struct shards_params, patience, "500ms", 1e-6, 1e6,
                              "How long a router waits for a slot before it finishes the move itself, or ends the "
                              "transaction that has locked it."),
