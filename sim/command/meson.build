@@ -178,11 +178,13 @@ command_sources += [
   'reproduce/reproduce_plot.c',
   'view/view_window.c',
 ]
+# The tables of sanitizers are full of pointers. If these need no relocation, the program starts in half the time.
+fixed_address = get_option('b_sanitize') == 'none' ? [] : cc.get_supported_link_arguments('-no-pie')
 spacelike = executable('spacelike',
   command_sources,
   c_args: command_args,
   # The program exports only the functions of spacelike.h, so that a plug-in's names cannot clash with ours.
-  link_args: path_link_args + ['-Wl,--dynamic-list=' + meson.project_source_root() / 'sim/spacelike.list', '-Wl,--disable-new-dtags'],
+  link_args: path_link_args + fixed_address + ['-Wl,--dynamic-list=' + meson.project_source_root() / 'sim/spacelike.list', '-Wl,--disable-new-dtags'],
   # An installed program prefers libraries in this folder (.ci/cached-program). Old tags make that hold for their libraries too.
   install_rpath: '$ORIGIN/../lib/spacelike',
   link_depends: files('../spacelike.list'),
