@@ -91,6 +91,10 @@ tx_lab = declare_dependency(link_with: tx_lab_lib, dependencies: stepped)
 wars_lib = static_library('wars', 'models/wars.c', include_directories: root_includes, dependencies: gsl)
 wars = declare_dependency(link_with: wars_lib, dependencies: gsl)
 
+# These take too long for tests/run. .ci/run has them, and tests/run --full has them in its other builds too.
+slow = ['viz/window/test_player', 'statistics/test_theory', 'command/base/pairs', 'command/bench/figures', 'command/interrupted',
+  'command/sweep/rare', 'command/test/green', 'scenario/schema']
+
 # One executable per file; it prints TAP (tests/check_main.h). A suite names the smallest size that runs a test: 'quick'
 # for tests/run, 'strict' for .ci/run, 'full' for tests/run --full.
 foreach name, dependencies : {
@@ -325,7 +329,7 @@ foreach name, dependencies : {
 }
   program = executable(name.underscorify(), name + '.c', dependencies: dependencies + [check_dep, gsl],
     link_args: quick_link, override_options: quick_compile)
-  test(name.replace('/', '-'), program, protocol: 'tap', suite: 'quick',
+  test(name.replace('/', '-'), program, protocol: 'tap', suite: name in slow ? 'slow' : 'quick',
     env: {'TEST_ROOT': meson.current_source_dir()})
   if name.startswith('scenario/edit/')
     test(name.replace('/', '-') + '-all', program, protocol: 'tap', suite: 'full',
@@ -585,7 +589,7 @@ foreach name : [
   'study/sweep/tasks',
   'viz/report/pages',
 ]
-  test(name.replace('/', '-'), find_program(name), args: spacelike, protocol: 'tap', suite: 'quick')
+  test(name.replace('/', '-'), find_program(name), args: spacelike, protocol: 'tap', suite: name in slow ? 'slow' : 'quick')
 endforeach
 
 test('measure-pages-200', find_program('measure/pages'), args: [spacelike, '200'], protocol: 'tap', suite: 'strict')
@@ -657,7 +661,7 @@ test('learn-traces-way_back-templates', find_program('learn/traces/way_back'), a
   suite: 'full')
 test('learn-traces-way_back-rows', find_program('learn/traces/way_back'), args: [spacelike, '--in-turn'], protocol: 'tap', suite: 'full')
 test('search-hunt-known_designs', find_program('search/hunt/known_designs'), args: [spacelike, '1-5', '30'], protocol: 'tap', suite: 'quick')
-test('search-hunt-known_designs-all', find_program('search/hunt/known_designs'), args: [spacelike, '1-100', '200'], protocol: 'tap',
+test('search-hunt-known_designs-all', find_program('search/hunt/known_designs'), args: [spacelike, '1-100', '200', '--in-turn'], protocol: 'tap',
   suite: 'full')
 test('search-hunt-plain_systems', find_program('search/hunt/plain_systems'), args: [spacelike, '2000', '500'], protocol: 'tap',
   suite: 'full')
@@ -736,7 +740,7 @@ test('study-baseline_rates', baseline_rates, protocol: 'tap', suite: 'full',
   args: files('../scenarios/balancer/fork-join.json', '../scenarios/quorum/slow-replica.json',
     '../scenarios/raft/disruptive-server.json'))
 
-test('study-stored_baseline', find_program('study/baseline/stored_baseline'), args: spacelike, protocol: 'tap', suite: 'full',
+test('study-stored_baseline', find_program('study/baseline/stored_baseline'), args: [spacelike, '--in-turn'], protocol: 'tap', suite: 'full',
   priority: 10)
 
 # Every scenario meets its expectations: with its own seed, and with twenty seeds in the full suite.

@@ -52,6 +52,15 @@ def seeds_in_turn(count):
     return range(TURN * size + 1, (TURN + 1) * size + 1)
 
 
+def rounds_and_seed(usual):
+    """For a script with the arguments SPACELIKE [ROUNDS [SEED]]. Under tests/run, each commit takes its own tenth of ROUNDS."""
+    if len(sys.argv) == 2:
+        return usual, ""
+    if len(sys.argv) == 3 and "SPACELIKE_TURN" in os.environ:
+        return int(sys.argv[2]) // 10, f" in turn {TURN}"
+    return int(sys.argv[2]), "".join(sys.argv[3:])
+
+
 def lacks_libraft(program):
     """Whether the program was built without the optional library libraft."""
     scenario = Path(__file__).resolve().parent / "data/libraft/late-answer.json"

@@ -2,7 +2,8 @@
  *
  * Options come first:
  *   --all-pages FOLDER   for the scenarios in this folder, draws both themes in both sizes; otherwise each in one size
- *   --part 2/4           only the second quarter of the scenarios, chosen by a hash of their names */
+ *   --part 2/4           only the second quarter of the scenarios, chosen by a hash of their names. With
+ *                        SPACELIKE_TURN, only that tenth of their reports is written a second time */
 #define _GNU_SOURCE /* nftw */
 #include "models/registry.h"
 #include "sim/base/hash.h"
@@ -101,38 +102,52 @@ static void find_requests(const char *page, struct text *problems) {
     }
 }
 
+static bool is_written_twice(const char *path) {
+    const char *turn = getenv("SPACELIKE_TURN");
+    return parts == 1 || turn == NULL || hash_text(basename(path)) / parts % 10 == strtoul(turn, NULL, 10);
+}
+
+static void check_second_page(const char *path, const struct html_source *source, const struct text *first) {
+    struct text second = {0}, problems = {0};
+    html_report(source, &second);
+    if (first->length != second.length || memcmp(first->bytes, second.bytes, first->length) != 0) {
+        text_add(&problems, "two pages of the same run differ\n");
+    }
+    report_case(path, "the report is the same twice", &problems);
+    text_free(&problems);
+    text_free(&second);
+}
+
 static void check_page(const char *path, struct run *run) {
     struct html_source source = {.run = run,
                                  .origin = {.command = "spacelike run", .version = "0", .build = "test", .wall_s = 1}};
-    struct text pages[2] = {{0}, {0}}, problems = {0};
-    html_report(&source, &pages[0]);
-    html_report(&source, &pages[1]);
+    struct text page = {0}, problems = {0};
+    html_report(&source, &page);
     char problem[256];
     size_t at;
-    if (!is_well_formed(pages[0].bytes, problem, sizeof problem)) {
+    if (!is_well_formed(page.bytes, problem, sizeof problem)) {
         text_add(&problems, "%s\n", problem);
     }
-    if (!text_is_utf8(pages[0].bytes, pages[0].length, &at)) {
+    if (!text_is_utf8(page.bytes, page.length, &at)) {
         text_add(&problems, "not UTF-8 at byte %zu\n", at);
     }
-    if (pages[0].length > PAGE_MOST_BYTES) {
-        text_add(&problems, "%zu bytes\n", pages[0].length);
-    }
-    if (pages[0].length != pages[1].length || memcmp(pages[0].bytes, pages[1].bytes, pages[0].length) != 0) {
-        text_add(&problems, "two pages of the same run differ\n");
+    if (page.length > PAGE_MOST_BYTES) {
+        text_add(&problems, "%zu bytes\n", page.length);
     }
     bool has_violation = false;
     for (uint32_t i = 0; i < run->check_count; i++) {
         has_violation = has_violation || run->checks[i].result.verdict == VERDICT_VIOLATED;
     }
-    if (has_violation != (strstr(pages[0].bytes, "id=\"first-error\"") != NULL)) {
+    if (has_violation != (strstr(page.bytes, "id=\"first-error\"") != NULL)) {
         text_add(&problems, "the first error has %s place on the page\n", has_violation ? "no" : "a");
     }
-    find_requests(pages[0].bytes, &problems);
-    report_case(path, "the report is well formed, bounded, self-contained and the same twice", &problems);
+    find_requests(page.bytes, &problems);
+    report_case(path, "the report is well formed, bounded and self-contained", &problems);
+    if (is_written_twice(path)) {
+        check_second_page(path, &source, &page);
+    }
     text_free(&problems);
-    text_free(&pages[0]);
-    text_free(&pages[1]);
+    text_free(&page);
 }
 
 static void check_scenario(const char *path) {
