@@ -10,6 +10,7 @@
 
 enum { MOST_NODES = 64, TIMEOUTS_A_LIMIT = 10 };
 #define LEAST_LIMIT (5 * SIM_SECOND)
+#define NEGLIGIBLE_CHANCE 1e-6
 
 /* ---- Quorums ---- */
 
@@ -168,8 +169,8 @@ static bool counts(const struct judging *judging, const struct operation *operat
            !judging->is_cut_off[operation->process] && !(judging->has_writes && operation_kinds[operation->kind].reads);
 }
 
-/* Whether clients kept trying in vain, and not only in the first moments of a time without success. */
-static bool was_tried(const struct judging *judging, sim_time from, sim_time until) {
+/* The attempts in a time without success, apart from its first moments. 0: clients did not keep trying. */
+static uint64_t count_vain_attempts(const struct judging *judging, sim_time from, sim_time until) {
     const struct history *history = judging->question->history;
     sim_time first = SIM_NEVER;
     uint64_t late = 0;
@@ -186,7 +187,21 @@ static bool was_tried(const struct judging *judging, sim_time from, sim_time unt
             late += it->attempts;
         }
     }
-    return late >= PROGRESS_LEAST_ASKED && late >= judging->system->nodes && until - first > judging->limit;
+    if (late < PROGRESS_LEAST_ASKED || late < judging->system->nodes || until - first <= judging->limit) {
+        return 0;
+    }
+    return late;
+}
+
+/* The history does not say which nodes were asked. By bad luck, a few attempts may all go to nodes outside the quorum,
+ * and wait there for their deadlines. */
+static bool may_all_miss(const struct judging *judging, uint64_t quorum, uint64_t attempts) {
+    const double outside = (double)__builtin_popcountll(judging->nodes & ~quorum) / judging->system->nodes;
+    double chance = 1;
+    for (uint64_t i = 0; i < attempts && chance > NEGLIGIBLE_CHANCE; i++) {
+        chance *= outside;
+    }
+    return chance > NEGLIGIBLE_CHANCE;
 }
 
 static void accuse(const struct judging *judging, uint64_t quorum, sim_time from, sim_time until,
@@ -218,9 +233,16 @@ static void judge_stretch(const struct judging *judging, const struct stretch *s
     judging->successes[count] = stretch->until;
     sim_time last = stretch->from;
     for (size_t i = 0; i <= count; last = judging->successes[i++]) {
-        if (judging->successes[i] - last > judging->limit && was_tried(judging, last, judging->successes[i])) {
+        if (judging->successes[i] - last <= judging->limit) {
+            continue;
+        }
+        const uint64_t attempts = count_vain_attempts(judging, last, judging->successes[i]);
+        if (!may_all_miss(judging, stretch->quorum, attempts)) {
             accuse(judging, stretch->quorum, last, judging->successes[i], result);
             return;
+        }
+        if (attempts > 0) {
+            result->verdict = VERDICT_INCONCLUSIVE;
         }
     }
 }
@@ -230,7 +252,7 @@ static void judge_stretches(const struct judging *judging, struct check_result *
     const sim_time now = world_now(cluster_world(judging->question->cluster));
     sim_time *changes = progress_list_changes(judging->question->cluster, now), from = 0, reached = 0;
     size_t end = 0;
-    for (size_t next = 0; reached < now && from < now && result->verdict == VERDICT_HOLDS; from = changes[next++]) {
+    for (size_t next = 0; reached < now && from < now && result->verdict != VERDICT_VIOLATED; from = changes[next++]) {
         struct stretch longest = {0};
         for (end = end > next ? end : next; reached < now; end++) {
             const struct stretch longer = stretch_of(judging, from, changes[end]);
@@ -273,7 +295,11 @@ bool majority_judge(const struct check_question *question, struct check_result *
         judging.has_writes = counts(&judging, it) && !operation_kinds[it->kind].reads;
     }
     judge_stretches(&judging, result);
-    if (result->looked_at == 0) {
+    if (result->verdict == VERDICT_INCONCLUSIVE) {
+        verdict_add(result,
+                    "clients were not served for a while, but their few attempts may all have missed the quorum; "
+                    "add clients, or shorten their timeouts");
+    } else if (result->looked_at == 0) {
         char limit[VERDICT_TIME_BYTES];
         verdict_add(result, "no quorum was connected, and had clients, for more than %s",
                     verdict_time(limit, judging.limit));
