@@ -123,7 +123,7 @@ static void find_loss(const struct invocation *line, const char *name, enum opti
     for (int i = 0; i < line->operand_count; i++) {
         is_operand = is_operand || is_same_file(line->operands[i], path);
     }
-    if (is_operand) {
+    if (is_operand && has_content(path)) { /* otherwise the operand may name a model */
         text_add(problem, "this file is also an input");
     } else if (belongs_to_program(path)) {
         text_add(problem, "this file is also an input, because --program names it");
