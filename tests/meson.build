@@ -759,7 +759,8 @@ core = executable('portability_core', 'portability/core.c', dependencies: [model
 foreach which : ['quick', 'strict', 'full']
   test('portability-' + which, find_program('portability/run'), args: [which, core], protocol: 'tap', suite: which, priority: 10)
 endforeach
-test('analysis', find_program('analysis'), args: ['--build', meson.project_build_root(), '--all', '--required'], protocol: 'tap', suite: 'full')
+test('analysis', find_program('analysis'), args: ['--build', meson.project_build_root(), '--all', '--required'], protocol: 'tap', suite: 'full',
+  priority: 5)
 # What a change has to pass in addition to the tests: linters and type checkers report nothing on new lines.
 test('analysis-new', find_program('analysis'), args: ['--build', meson.project_build_root(), '--required'], protocol: 'tap',
   suite: 'lint')
@@ -801,7 +802,7 @@ manifests = files('../docs/samples/compose.yaml', 'data/manifests/kubectl.json',
 test('fuzz-fuzz_programs-long', find_program('fuzz/fuzz_programs'), args: [spacelike, '3000'], protocol: 'tap', suite: 'full')
 test('fuzz-manifests', fuzz_manifests, args: manifests, protocol: 'tap', suite: 'quick')
 test('fuzz-manifests-long', fuzz_manifests, args: manifests, protocol: 'tap', suite: 'full',
-  env: {'FUZZ_ROUNDS': '30000'})
+  priority: 5, env: {'FUZZ_ROUNDS': '30000'})
 fuzz_history = executable('fuzz_history', 'fuzz/fuzz_history.c', dependencies: checks)
 histories_of_others = []
 foreach name : ['syntax.edn', 'list-g1c.edn', 'rw-update-skew.edn', 'queue-repeated.edn', 'kv-good.txt', 'cas-good.json',
