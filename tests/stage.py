@@ -39,10 +39,7 @@ def chosen_tests(options):
         return (any(suite.split(":")[-1] in options.suites for suite in test["suite"]) and re.search(options.only, test["name"])
                 and test["name"] not in options.without and (is_unit or not options.units))
 
-    chosen = [test for test in read_json(options.build, "tests") if is_chosen(test)]
-    names = {test["name"] for test in chosen}
-    # NAME-all is the larger version of NAME, which still runs in the other builds.
-    return [test for test in chosen if not test["depends"] or test["name"] + "-all" not in names]
+    return [test for test in read_json(options.build, "tests") if is_chosen(test)]
 
 
 def targets(build, tests):
