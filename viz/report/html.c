@@ -273,7 +273,15 @@ static void add_checks(const struct report *report) {
         add_check_table(report, true);
         text_add(report->out, "</details>\n");
     }
-    if (run->unchecked_count > 0) {
+    const uint32_t excused = check_scope_count_excused(run);
+    if (excused > 0) {
+        struct text words = {0};
+        text_add(&words, "Excused: ");
+        check_scope_add_excused(run, &words);
+        page_paragraph(report->out, "note", words.bytes);
+        text_free(&words);
+    }
+    if (run->unchecked_count > excused) {
         struct text words = {0};
         text_add(&words, "Not checked: ");
         check_scope_add_unchecked(run, true, &words);

@@ -223,7 +223,16 @@ static void print_causes(struct retrials *retrials, const struct report_style *s
 }
 
 static void print_unchecked(const struct run *run, const struct report_style *style, FILE *to) {
-    if (run->unchecked_count > 0) {
+    const uint32_t excused = check_scope_count_excused(run);
+    if (excused > 0) {
+        struct text words = {0};
+        text_add(&words, "Excused: ");
+        check_scope_add_excused(run, &words);
+        fprintf(to, "  ");
+        report_wrapped(to, words.bytes, 2, 4);
+        text_free(&words);
+    }
+    if (run->unchecked_count > excused) {
         struct text words = {0};
         text_add(&words, "Not checked: ");
         check_scope_add_unchecked(run, style->is_whole, &words);

@@ -173,7 +173,13 @@ static enum exit_status run_scenario_point(const struct test_point *point, bool 
         alarms_add(&alarms, out);
         text_add(out, "\n");
     }
-    if (run->unchecked_count > 0 && (!point->has_seed || point->seed == point->first)) { /* once for all seeds */
+    const uint32_t excused = check_scope_count_excused(run);
+    if (excused > 0) {
+        text_add(out, "excused: ");
+        check_scope_add_excused(run, out);
+        text_add(out, "\n");
+    }
+    if (run->unchecked_count > excused && (!point->has_seed || point->seed == point->first)) { /* once for all seeds */
         text_add(out, "not checked: ");
         check_scope_add_unchecked(run, true, out);
         text_add(out, "\n");

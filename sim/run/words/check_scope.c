@@ -72,22 +72,37 @@ static bool repeats(const struct run *run, uint32_t index, bool by_name) {
     return false;
 }
 
-void check_scope_add_unchecked(const struct run *run, bool has_all_reasons, struct text *out) {
+static void add_claims(const struct run *run, bool are_excused, bool has_reasons, struct text *out) {
     const char *joint = "";
     for (uint32_t i = 0; i < run->unchecked_count; i++) {
-        if (repeats(run, i, false)) {
+        if (run->unchecked[i].is_excused != are_excused || repeats(run, i, false)) {
             continue;
         }
-        const bool has_reason = has_all_reasons || run->unchecked[i].is_excused;
-        text_add(out, "%s%s", has_reason && i > 0 ? "; " : joint, run->unchecked[i].name);
+        text_add(out, "%s%s", joint, run->unchecked[i].name);
         for (uint32_t k = i + 1; k < run->unchecked_count; k++) {
             if (text_is_same(run->unchecked[k].why, run->unchecked[i].why) && !repeats(run, k, true)) {
                 text_add(out, ", %s", run->unchecked[k].name);
             }
         }
-        if (has_reason) {
+        if (has_reasons) {
             text_add(out, " (%s)", run->unchecked[i].why);
         }
-        joint = has_reason ? "; " : ", ";
+        joint = has_reasons ? "; " : ", ";
     }
+}
+
+uint32_t check_scope_count_excused(const struct run *run) {
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < run->unchecked_count; i++) {
+        count += run->unchecked[i].is_excused;
+    }
+    return count;
+}
+
+void check_scope_add_excused(const struct run *run, struct text *out) {
+    add_claims(run, true, true, out);
+}
+
+void check_scope_add_unchecked(const struct run *run, bool has_reasons, struct text *out) {
+    add_claims(run, false, has_reasons, out);
 }

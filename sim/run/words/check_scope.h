@@ -8,8 +8,11 @@
  * Adds nothing if there is only one system, or if no check is about a system. */
 void check_scope_add_systems(const struct run *run, struct text *out);
 
-/* "expiry, exactly-once (no chance to fail); progress (...)": the claims that were not checked, by their reasons.
- * Without `has_all_reasons`, only a claim that is violated gets its reason. */
-void check_scope_add_unchecked(const struct run *run, bool has_all_reasons, struct text *out);
+/* The entries of run->unchecked that are violated, but have an excuse. */
+uint32_t check_scope_count_excused(const struct run *run);
+void check_scope_add_excused(const struct run *run, struct text *out); /* "linearizable (violated, but ...)" */
+
+/* "expiry, exactly-once (no chance to fail); progress (...)": the other entries, by their reasons. */
+void check_scope_add_unchecked(const struct run *run, bool has_reasons, struct text *out);
 
 #endif

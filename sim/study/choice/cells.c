@@ -1,6 +1,7 @@
 #include "sim/study/choice/cells.h"
 
 #include "sim/base/memory.h"
+#include "sim/run/covered_loss.h"
 #include "sim/run/pacelc.h"
 #include "sim/run/stale_doubt.h"
 #include "sim/run/words/fault_words.h"
@@ -195,6 +196,7 @@ static void measure_period(const struct run *run, struct measuring *measuring, u
     }
     if (count > 0) {
         stretches_merge(counts, count, period);
+        counting_find_outages(&measuring->troubled, (struct interval){whole.from, next}, period);
         period->has_happened = true;
         period->has_touched = has_touched(run, periods, index);
         period->idle_faults = count_idle_faults(run, periods, index);
@@ -225,6 +227,22 @@ static void measure_faults(const struct run *run, struct measuring *measuring) {
         }
     }
     requests_free(&measuring->troubled);
+}
+
+static enum verdict find_covered_loss(const struct run *run, const struct run_cells *cells) {
+    for (uint32_t i = 0; i < cells->period_count; i++) {
+        if (cells->periods[i].lost_writes > 0) {
+            return VERDICT_HOLDS;
+        }
+    }
+    for (const struct run_check *it = run->checks; it < run->checks + run->check_count; it++) {
+        if (strcmp(it->name, "no-lost-writes") == 0 && it->result.verdict == VERDICT_VIOLATED) {
+            return VERDICT_VIOLATED;
+        }
+    }
+    struct check_result result = {.verdict = VERDICT_HOLDS};
+    covered_loss_check(run, &result);
+    return result.verdict;
 }
 
 /* ---- Running ---- */
@@ -282,6 +300,7 @@ struct run *cells_execute(const struct scenario *scenario, const struct run_opti
         measure_faults(run, &measuring);
     }
     requests_free(&measuring.calm);
+    cells->covered_loss = find_covered_loss(run, cells);
     if (can_be_saved && !run->was_stopped && fails_noticeably(&cells->periods[NORMAL_PERIOD])) {
         cells->overload = causes_overload(run);
     }

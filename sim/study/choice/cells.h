@@ -7,6 +7,7 @@
 #ifndef SIM_STUDY_CHOICE_CELLS_H
 #define SIM_STUDY_CHOICE_CELLS_H
 
+#include "sim/check/verdict.h"
 #include "sim/study/choice/causes.h"
 #include "sim/study/choice/periods.h"
 #include "sim/study/choice/recovery.h"
@@ -23,6 +24,13 @@ struct cell {
     double median_s, p99_s;
 };
 
+/* The longest time from the start of a request until it, or a later one, succeeds in any region. */
+struct outage {
+    double length_s;
+    bool is_open; /* it still lasts at the next period, or at the end of the run */
+};
+enum { OUTAGE_OF_ALL = ACCESS_COUNT, OUTAGE_KINDS }; /* after the outages of reads and of writes */
+
 struct period_cells {
     bool has_happened, has_touched; /* a fault began; it affected a node, a message or a disk */
     uint32_t idle_faults;           /* that began, and affected nothing */
@@ -35,6 +43,7 @@ struct period_cells {
     /* The longest time in which reads, or writes, succeeded nowhere, among the regions that were served again. 0 if a
      * stretch of the period serves them nowhere, because that is more than a pause. */
     double pause_s;
+    struct outage outages[OUTAGE_KINDS]; /* from the start of the faults to the next period */
     double down_from_s; /* from this time of the run to its end it serves nothing, after it has served; 0: not so */
     struct period_causes causes;
     /* From the end of the faults until the design is normal again. INFINITY: it is not by the next period or the end,
@@ -47,6 +56,9 @@ struct period_cells {
 struct run_cells {
     struct period_cells periods[MOST_PERIODS];
     uint32_t period_count;
+    /* What the check no-lost-writes finds if no period has `lost_writes`. It holds unless later writes hide a loss, or
+     * may do so (covered_loss.h). */
+    enum verdict covered_loss;
     /* Further figures of the run without faults. */
     struct normal_reads normal_reads;
     double first_share;           /* of the requests that are a client's first; 0 if clients need not find a leader */

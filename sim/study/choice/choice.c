@@ -206,6 +206,8 @@ static void add_periods(struct choice *choice, struct choice_row *row, const str
                                     : phrase_of("while each design's fault number %u lasts", 1 + i);
         }
         shared->spares_clients = shared->spares_clients || words.spares_clients;
+        shared->has_stretches = shared->has_stretches || words.has_stretches;
+        shared->late_s = fmax(shared->late_s, words.late_s);
         shared->length_s = shared->length_s == words.length_s ? words.length_s : 0;
     }
     choice->period_count = 1 + periods.count > choice->period_count ? 1 + periods.count : choice->period_count;
@@ -356,6 +358,11 @@ static void pool_period(const struct choice *choice, struct choice_row *row, uin
         pooled->oldest_s = fmax(pooled->oldest_s, one->oldest_s);
         pooled->pause_s = fmax(pooled->pause_s, one->pause_s);
         pooled->down_from_s = i == 0 || one->down_from_s == pooled->down_from_s ? one->down_from_s : 0;
+        for (int kind = 0; kind < OUTAGE_KINDS; kind++) {
+            if (one->outages[kind].length_s > pooled->outages[kind].length_s) {
+                pooled->outages[kind] = one->outages[kind];
+            }
+        }
         causes_pool(&pooled->causes, &one->causes);
         pooled->lost_writes += one->lost_writes;
         pooled->split_keys += one->split_keys;
@@ -400,12 +407,15 @@ static void pool_sides(const struct choice_setting *setting, struct choice_row *
 static void pool_verdicts(struct choice_row *row) {
     struct pacelc_evidence evidence = {0};
     row->failed_runs = row->excused_runs = 0;
+    row->covered_loss_runs = row->doubted_loss_runs = 0;
     row->stale_at_most = 0;
     row->first_share = 0;
     row->overload = (struct phrase){""};
     for (uint32_t i = 0; i < row->runs; i++) {
         const struct run_figures *figures = &row->seeds[i].figures;
         pacelc_pool(&evidence, &figures->evidence);
+        row->covered_loss_runs += figures->cells.covered_loss == VERDICT_VIOLATED;
+        row->doubted_loss_runs += figures->cells.covered_loss == VERDICT_INCONCLUSIVE;
         row->first_share += figures->cells.first_share / row->runs;
         row->stale_at_most = fmax(row->stale_at_most, figures->cells.stale_at_most);
         if (i == 0 || strlen(figures->gaps.text) > strlen(row->gaps.text)) {

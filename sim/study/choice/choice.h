@@ -30,7 +30,8 @@ struct row_period {
     double stale, oldest_s;
     double lost_writes, split_keys;
     double pause_s, recovery_s;
-    double down_from_s; /* 0 unless all runs agree */
+    struct outage outages[OUTAGE_KINDS]; /* the longest of any run */
+    double down_from_s;                  /* 0 unless all runs agree */
     struct period_causes causes;
     uint32_t unrecovered_runs;
     uint32_t lasting[SYMPTOM_COUNT];          /* in any of those runs */
@@ -60,7 +61,8 @@ struct choice_row {
     uint32_t regions[CHOICE_MOST_PLACES]; /* by place with nodes: its index among the design's regions */
 
     uint32_t runs, failed_runs;
-    struct phrase failure; /* of the first run that failed */
+    struct phrase failure;                         /* of the first run that failed */
+    uint32_t covered_loss_runs, doubted_loss_runs; /* later writes hide a loss; they may do so */
     uint32_t excused_runs;
     struct phrase excused;  /* of the first run in which bad clocks or disks have broken a claim */
     struct phrase gaps;     /* of the run that has met the most of what its product's model lacks */

@@ -9,6 +9,8 @@
 
 enum { ENOUGH_VALUES = 5 }; /* reads that found a value; with fewer, reads of empty keys count too */
 
+enum { MOST_LISTS = CHOICE_MOST_REGIONS * ACCESS_COUNT };
+
 static double seconds(sim_time time) {
     return (double)time / 1e9;
 }
@@ -122,10 +124,11 @@ static void count_region(const struct request_list *lists, const bool *are_stopp
 
 /* The time from a request's start until it, or a later one of these lists, succeeds. The lists are merged from their
  * ends. */
-static sim_time longest_wait(const struct request_list *const *lists, uint32_t count, struct interval during) {
-    uint32_t left[CHOICE_MOST_REGIONS];
-    sim_time next_success = during.until, longest = 0;
-    assert(count <= CHOICE_MOST_REGIONS);
+static struct outage longest_wait(const struct request_list *const *lists, uint32_t count, struct interval during) {
+    uint32_t left[MOST_LISTS];
+    sim_time next_success = during.until;
+    struct outage longest = {0};
+    assert(count <= MOST_LISTS);
     for (uint32_t i = 0; i < count; i++) {
         left[i] = lists[i]->count;
     }
@@ -147,8 +150,22 @@ static sim_time longest_wait(const struct request_list *const *lists, uint32_t c
         }
         next_success = !last->has_failed && last->completed < next_success ? last->completed : next_success;
         const sim_time wait = next_success - (last->invoked > during.from ? last->invoked : during.from);
-        longest = wait > longest ? wait : longest;
+        if (seconds(wait) > longest.length_s) {
+            longest = (struct outage){.length_s = seconds(wait), .is_open = next_success == during.until};
+        }
     }
+}
+
+void counting_find_outages(const struct run_requests *requests, struct interval time, struct period_cells *period) {
+    const struct request_list *lists[MOST_LISTS];
+    for (size_t access = 0; access < ACCESS_COUNT; access++) {
+        const struct request_list **own = &lists[access * CHOICE_MOST_REGIONS];
+        for (uint32_t region = 0; region < CHOICE_MOST_REGIONS; region++) {
+            own[region] = &requests->of[region][access];
+        }
+        period->outages[access] = longest_wait(own, CHOICE_MOST_REGIONS, time);
+    }
+    period->outages[OUTAGE_OF_ALL] = longest_wait(lists, MOST_LISTS, time);
 }
 
 /* Slow requests are no pause, so it must be well above what these requests usually take. A success in any region ends
@@ -185,7 +202,7 @@ void counting_fill(const struct run_requests *requests, const struct period_time
     }
     for (int access = 0; access < ACCESS_COUNT && times->is_fault; access++) {
         period->pause_s =
-            fmax(period->pause_s, seconds(longest_wait(served[access], served_count[access], times->during)));
+            fmax(period->pause_s, longest_wait(served[access], served_count[access], times->during).length_s);
     }
     if (!is_pause(period)) {
         period->pause_s = 0;

@@ -14,5 +14,6 @@ struct period_times {
 
 /* Sets the cells, `others`, the staleness and the pause. */
 void counting_fill(const struct run_requests *requests, const struct period_times *times, struct period_cells *period);
+void counting_find_outages(const struct run_requests *requests, struct interval time, struct period_cells *period);
 
 #endif

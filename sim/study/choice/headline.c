@@ -4,8 +4,8 @@
  * 2. If the faults stop some designs and not others, it says which keep serving, and at what price.
  * 3. Otherwise it compares their normal speed.
  *
- * It ends with the other designs that may lose writes. It only tells designs apart by a difference that is beyond the
- * seeds' noise. */
+ * It ends with the other designs that may lose writes, and with a fault that comes too late to be judged. It only tells
+ * designs apart by a difference that is beyond the seeds' noise. */
 #include "sim/study/choice/words.h"
 
 #include "sim/base/memory.h"
@@ -32,7 +32,7 @@ static bool loses_writes(const struct choice *choice, const struct choice_row *r
             return true;
         }
     }
-    return false;
+    return row->covered_loss_runs > 0;
 }
 
 static bool loses_a_quorum(const struct choice *choice, const struct choice_row *row) {
@@ -69,7 +69,7 @@ static struct phrase flaw_words(const struct choice *choice, enum flaw flaw) {
         "{*} {fails|fail} {}requests without a fault",
         "{*} {loses|lose} acknowledged writes",
         "{*} {loses|lose} data on a write quorum of nodes",
-        "{*} {breaks|break} a guarantee"};
+        "{*} {breaks|break} a guarantee, in a case that {its|their} claim excludes"};
     const struct choice_row *last = NULL;
     uint32_t count = 0;
     for (const struct choice_row *row = choice->rows; row < choice->rows + choice->row_count; row++) {
@@ -103,10 +103,19 @@ static struct phrase with_doubts(const struct contest *contest, struct phrase he
     return phrase_of("%s. %s may lose acknowledged writes", headline.text, who.text);
 }
 
+static struct phrase with_caveats(const struct contest *contest, struct phrase headline) {
+    const struct choice *choice = contest->choice;
+    headline = with_doubts(contest, headline);
+    if (choice_first_late(choice) == choice->period_count) {
+        return headline;
+    }
+    return phrase_of("%s. The run ends too soon to judge %s", headline.text, choice_late_fault(choice).text);
+}
+
 /* ---- Noise ---- */
 
 /* The figures that are compared: the normal median of reads or writes in the slowest region, and the greatest share
- * that fails in any region during a fault. */
+ * that fails in any region during a fault that is not too late. */
 enum figure_kind { FIGURE_READ_TIME = ACCESS_READ, FIGURE_WRITE_TIME = ACCESS_WRITE, FIGURE_FAILED };
 
 /* The greatest value of any region, from values by column. A region's foreign requests count with their share. */
@@ -130,7 +139,8 @@ static double pooled_figure(const struct choice *choice, const struct choice_row
         }
         return worst_region(&choice->setting, values);
     }
-    for (uint32_t i = ACCESS_COUNT; i < choice->period_count * ACCESS_COUNT; i++) {
+    const uint32_t judged = choice_first_late(choice);
+    for (uint32_t i = ACCESS_COUNT; i < judged * ACCESS_COUNT; i++) {
         for (uint32_t column = 0; column < choice->setting.region_count; column++) {
             values[column] = row->periods[i / ACCESS_COUNT].cells[column][i % ACCESS_COUNT].failed;
         }
@@ -147,7 +157,8 @@ static double run_figure(const struct choice *choice, const struct run_cells *ce
         }
         return fmax(worst, worst_region(&choice->setting, values));
     }
-    for (uint32_t i = ACCESS_COUNT; i < cells->period_count * ACCESS_COUNT; i++) {
+    const uint32_t judged = choice_first_late(choice);
+    for (uint32_t i = ACCESS_COUNT; i < judged * ACCESS_COUNT; i++) {
         for (uint32_t column = 0; column < choice->setting.region_count; column++) {
             const struct cell *cell = &cells->periods[i / ACCESS_COUNT].cells[column][i % ACCESS_COUNT];
             values[column] = cell->asked > 0 ? cell->failed / cell->asked : (double)NAN;
@@ -178,45 +189,90 @@ static bool is_clearly_less(const struct choice *choice, const struct choice_row
 
 /* ---- Speed ---- */
 
-static bool is_fastest(const struct contest *contest, const struct choice_row *row, enum figure_kind figure) {
-    const struct choice *choice = contest->choice;
+static bool is_faster(const struct choice *choice, const struct choice_row *a, const struct choice_row *b,
+                      enum access access) {
+    const enum figure_kind figure = (enum figure_kind)access;
+    return pooled_figure(choice, b, figure) > NOTICEABLE * pooled_figure(choice, a, figure) &&
+           is_clearly_less(choice, a, b, figure);
+}
+
+static bool is_fastest(const struct contest *contest, const struct choice_row *row, enum access access) {
     for (uint32_t i = 0; i < contest->count; i++) {
-        const struct choice_row *other = contest->rows[i];
-        if (other != row && !(pooled_figure(choice, other, figure) > NOTICEABLE * pooled_figure(choice, row, figure) &&
-                              is_clearly_less(choice, row, other, figure))) {
+        if (contest->rows[i] != row && !is_faster(contest->choice, row, contest->rows[i], access)) {
             return false;
         }
     }
     return true;
 }
 
-/* About the kind of request in which the designs differ most. */
+/* Whether one design reads faster than another, but writes more slowly. */
+static bool has_trade_off(const struct contest *contest) {
+    for (uint32_t i = 0; i < contest->count * contest->count; i++) {
+        const struct choice_row *a = contest->rows[i / contest->count], *b = contest->rows[i % contest->count];
+        if (is_faster(contest->choice, a, b, ACCESS_READ) && is_faster(contest->choice, b, a, ACCESS_WRITE)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* How the designs differ in one kind of request. */
+struct spread {
+    const char *noun;
+    double share;        /* of the requests */
+    double stake_s;      /* what the difference adds to the mean of all requests; 0: it is not clear */
+    struct phrase range; /* "from 1 ms (“Quorums”) to 92 ms" */
+};
+
+static struct spread find_spread(const struct contest *contest, enum access access) {
+    const struct choice *choice = contest->choice;
+    const double reads = choice->setting.read_share;
+    struct spread spread = {.noun = choice->setting.nouns[access].text,
+                            .share = access == ACCESS_READ ? reads : 1 - reads};
+    if (!choice_has_access(choice, access == ACCESS_READ ? ACCESS_WRITE : ACCESS_READ)) {
+        spread.share = 1; /* requests to services and transactions have no mix */
+    } else if (!choice_has_access(choice, access)) {
+        spread.share = 0;
+    }
+    const struct choice_row *fastest = NULL, *slowest = NULL;
+    double least_s = (double)INFINITY, most_s = 0;
+    for (uint32_t i = 0; i < contest->count; i++) {
+        const double time_s = pooled_figure(choice, contest->rows[i], (enum figure_kind)access);
+        fastest = time_s < least_s ? contest->rows[i] : fastest;
+        slowest = time_s > most_s ? contest->rows[i] : slowest;
+        least_s = fmin(least_s, time_s);
+        most_s = fmax(most_s, time_s);
+    }
+    if (fastest == NULL || slowest == NULL || !is_faster(choice, fastest, slowest, access)) {
+        return spread;
+    }
+    const struct phrase winner = phrase_of(" (“%s”%s)", fastest->name.text,
+                                           fastest->periods[NORMAL_PERIOD].stale > 0 ? ", which can be stale" : "");
+    spread.stake_s = spread.share * (most_s - least_s);
+    spread.range = phrase_of("from %s%s to %s", phrase_seconds(least_s).text,
+                             is_fastest(contest, fastest, access) ? winner.text : "", phrase_seconds(most_s).text);
+    return spread;
+}
+
+/* About the kind of request in which the choice costs this workload most time. The other kind follows if it ranks the
+ * designs differently, or if most requests are of that kind. */
 static struct phrase speed_words(const struct contest *contest) {
     const struct choice *choice = contest->choice;
     const struct phrase slowest_place = phrase_of(" in the slowest %s", choice_place_noun(&choice->setting));
     const char *where = choice->setting.region_count > 1 ? slowest_place.text : "";
-    struct phrase words = phrase_of("normally, no design is clearly faster%s", where);
-    double widest = NOTICEABLE;
-    for (enum figure_kind figure = FIGURE_READ_TIME; figure <= FIGURE_WRITE_TIME; figure++) {
-        const struct choice_row *fastest = NULL, *slowest = NULL;
-        double least_s = (double)INFINITY, most_s = 0;
-        for (uint32_t i = 0; i < contest->count; i++) {
-            const double time_s = pooled_figure(choice, contest->rows[i], figure);
-            fastest = time_s < least_s ? contest->rows[i] : fastest;
-            slowest = time_s > most_s ? contest->rows[i] : slowest;
-            least_s = fmin(least_s, time_s);
-            most_s = fmax(most_s, time_s);
-        }
-        if (fastest == NULL || slowest == NULL || most_s <= widest * least_s ||
-            !is_clearly_less(choice, fastest, slowest, figure)) {
-            continue;
-        }
-        const struct phrase winner = phrase_of(" (“%s”%s)", fastest->name.text,
-                                               fastest->periods[NORMAL_PERIOD].stale > 0 ? ", which can be stale" : "");
-        widest = most_s / least_s;
-        words = phrase_of("normally, a %s%s takes from %s%s to %s", choice->setting.nouns[figure].text, where,
-                          phrase_seconds(least_s).text, is_fastest(contest, fastest, figure) ? winner.text : "",
-                          phrase_seconds(most_s).text);
+    const struct spread reads = find_spread(contest, ACCESS_READ), writes = find_spread(contest, ACCESS_WRITE);
+    const struct spread *first = writes.stake_s > reads.stake_s ? &writes : &reads;
+    const struct spread *second = first == &reads ? &writes : &reads;
+    if (first->stake_s == 0) {
+        return phrase_of("normally, no design is clearly faster%s", where);
+    }
+    const struct phrase words = phrase_of("normally, a %s%s takes %s", first->noun, where, first->range.text);
+    const bool is_majority = second->share > first->share;
+    if (second->stake_s > 0 && (is_majority || has_trade_off(contest))) {
+        return phrase_of("%s, and a %s %s", words.text, second->noun, second->range.text);
+    }
+    if (is_majority) {
+        return phrase_of("%s, but most requests are %ss, which do not clearly differ", words.text, second->noun);
     }
     return words;
 }
@@ -225,8 +281,9 @@ static struct phrase speed_words(const struct contest *contest) {
 
 /* "": no fault has hit anything. */
 static struct phrase faults_words(const struct choice *choice) {
+    const uint32_t judged = choice_first_late(choice);
     uint32_t count = 0, last = 0;
-    for (uint32_t i = 1; i < choice->period_count; i++) {
+    for (uint32_t i = 1; i < judged; i++) {
         if (choice_is_touched(choice, i)) {
             last = i;
             count++;
@@ -234,6 +291,9 @@ static struct phrase faults_words(const struct choice *choice) {
     }
     if (count <= 1) {
         return count == 1 ? choice->periods[last].during : (struct phrase){""};
+    }
+    if (judged < choice->period_count) {
+        return phrase_of("through the first faults");
     }
     if (choice->period_count == MOST_PERIODS) { /* the last period may have any number of further faults */
         return phrase_of("through all faults");
@@ -244,13 +304,14 @@ static struct phrase faults_words(const struct choice *choice) {
 /* What the designs that keep serving pay for it; "": nothing. */
 static struct phrase price_words(const struct contest *servers) {
     const struct choice *choice = servers->choice;
+    const uint32_t judged = choice_first_late(choice);
     uint32_t pausing = 0, lasting = 0, stale = 0;
     double pause_s = 0, failed = 0, failing_s = 0;
     for (uint32_t i = 0; i < servers->count; i++) {
         const struct choice_row *row = servers->rows[i];
         double own_s = 0;
         bool lasts = false;
-        for (uint32_t period = 1; period < choice->period_count; period++) {
+        for (uint32_t period = 1; period < judged; period++) {
             own_s = fmax(own_s, choice_pause(row, period));
             failing_s =
                 fmax(failing_s, choice_worst_failed(choice, &row->periods[period]) * choice->periods[period].length_s);
@@ -301,9 +362,10 @@ static bool are_clearly_apart(const struct contest *servers, const struct contes
 /* "Tokyo sent no write", if that leaves open whether a design serves it during a fault; otherwise "". */
 static struct phrase silence_words(const struct contest *servers) {
     const struct choice *choice = servers->choice;
-    for (uint32_t i = 0; i < servers->count * choice->period_count; i++) {
-        const struct row_period *periods = servers->rows[i / choice->period_count]->periods;
-        const struct row_period *period = &periods[i % choice->period_count];
+    const uint32_t judged = choice_first_late(choice);
+    for (uint32_t i = 0; i < servers->count * judged; i++) {
+        const struct row_period *periods = servers->rows[i / judged]->periods;
+        const struct row_period *period = &periods[i % judged];
         for (uint32_t region = 0; region < choice->setting.region_count && period->has_touched; region++) {
             const struct row_cell *cells = period->cells[region];
             const bool is_mute = isnan(cells[ACCESS_READ].failed) && isnan(cells[ACCESS_WRITE].failed);
@@ -396,11 +458,14 @@ struct phrase choice_headline(const struct choice *choice) {
         const struct phrase words = flaw_words(choice, flaw);
         flaws = phrase_of("%s%s%s", flaws.text, flaws.text[0] != '\0' && words.text[0] != '\0' ? "; " : "", words.text);
     }
+    if (contest.count == 1 && choice->row_count > 2) {
+        flaws = phrase_of("%s. That leaves “%s”", flaws.text, contest.rows[0]->name.text);
+    }
     if (contest.count < 2) {
-        return with_doubts(&contest,
-                           flaws.text[0] != '\0' ? flaws : phrase_of("What “%s” costs", choice->rows[0].name.text));
+        return with_caveats(&contest,
+                            flaws.text[0] != '\0' ? flaws : phrase_of("What “%s” costs", choice->rows[0].name.text));
     }
     const struct phrase words = contest_words(&contest);
-    return with_doubts(&contest, flaws.text[0] != '\0' ? phrase_of("%s. Among the others, %s", flaws.text, words.text)
-                                                       : phrase_capital(words.text, NULL));
+    return with_caveats(&contest, flaws.text[0] != '\0' ? phrase_of("%s. Among the others, %s", flaws.text, words.text)
+                                                        : phrase_capital(words.text, NULL));
 }

@@ -1,5 +1,6 @@
 #include "sim/study/choice/periods.h"
 
+#include "sim/measure/cut_off.h"
 #include "sim/measure/time/interval.h"
 #include "sim/run/words/fault_words.h"
 #include "sim/scenario/regions.h"
@@ -53,6 +54,23 @@ static sim_time latest_end(const struct scenario *scenario, const struct fault_c
         return fault_harms(fault->kind, HARM_DOWN) ? next_restart(scenario, (sim_time)start) : SIM_NEVER;
     }
     return fault->length < scenario->duration ? (sim_time)start + fault->length : SIM_NEVER;
+}
+
+/* Requests that are open at the end of the run are left out, and a failover takes time. So a fault that lasts until
+ * near the end needs three of the clients' deadlines, or the time after which an open request counts as hanging. */
+static bool is_late(const struct scenario *scenario, const struct fault_config *fault) {
+    enum { DEADLINES = 3 };
+    const sim_time left = scenario->duration - fault->at, end = latest_end(scenario, fault);
+    if (left >= CUT_OFF_ENDLESS_WAIT) {
+        return false;
+    }
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        const sim_time deadline = scenario->workloads[i].policy.deadline;
+        if (left / DEADLINES < deadline && end > scenario->duration - deadline) {
+            return true;
+        }
+    }
+    return false;
 }
 
 struct fault_periods periods_find(const struct scenario *scenario) {
@@ -216,6 +234,7 @@ struct period_words periods_describe(const struct scenario *scenario, const stru
     struct phrase words = {""};
     const struct fault_config *named = NULL;
     uint32_t count = 0;
+    sim_time late = 0;
     bool repeats = false, erases = false, lies = false, crashes = false, spares = false;
     bool is_exact = period->until < scenario->duration;
     for (const struct fault_config *it = scenario->faults; it < scenario->faults + scenario->fault_count; it++) {
@@ -227,6 +246,9 @@ struct period_words periods_describe(const struct scenario *scenario, const stru
         if (strstr(words.text, own.text) == NULL && count++ < MOST_NAMED) {
             words = named != NULL ? pair_words(scenario, named, it) : own;
             named = it;
+        }
+        if (it->at > late && is_late(scenario, it)) {
+            late = it->at;
         }
         repeats = repeats || (it->schedule != FAULT_ONCE && it->count != 1);
         is_exact = is_exact && it->jitter == 0 && !waits_for_trigger(it) && it->at == period->from &&
@@ -244,6 +266,8 @@ struct period_words periods_describe(const struct scenario *scenario, const stru
     return (struct period_words){.during = phrase_of("%s %s%s%s", is_instant || is_sequel ? "when" : "while",
                                                      words.text, more.text, repeats ? ", repeatedly" : ""),
                                  .length_s = is_exact && !is_instant && !repeats ? (double)length_us / 1e6 : 0,
+                                 .late_s = (double)late / 1e9,
+                                 .has_stretches = count > 1 || repeats,
                                  .harms_disks = erases || (lies && crashes),
                                  .spares_clients = spares};
 }

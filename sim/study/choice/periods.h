@@ -29,6 +29,8 @@ uint32_t periods_index(const struct scenario *scenario, const struct fault_perio
 struct period_words {
     struct phrase during; /* "while Tokyo is cut off", "when the leader hands over to Ireland" */
     double length_s;      /* 0: it takes no time, varies, or does not end */
+    double late_s;        /* the start of a fault that the end of the run leaves too little time; 0: none */
+    bool has_stretches;   /* it has several faults, or one that repeats */
     bool harms_disks;     /* a fault destroys data */
     bool spares_clients;  /* one degrades messages from or to "all", which leaves out the clients */
 };

@@ -288,12 +288,16 @@ void choice_setting_add(struct choice_setting *setting, const struct scenario *s
         add_clients(setting, scenario, &scenario->workloads[i]);
         add_nouns(setting, &scenario->workloads[i]);
     }
-    double all = 0, foreign = 0;
+    double all = 0, foreign = 0, reads = 0;
     for (const struct workload_config *it = scenario->workloads; it < scenario->workloads + scenario->workload_count;
          it++) {
         const double weight = it->rate > 0 ? it->rate : it->clients; /* a closed load has no rate */
         all += weight;
         foreign += weight * it->keys.foreign;
+        reads += weight * access_share(it, ACCESS_READ);
+    }
+    if (all > 0) {
+        setting->read_share += (reads / all - setting->read_share) / (setting->scenario_count + 1);
     }
     if (foreign > 0) {
         setting->foreign_share = foreign / all;

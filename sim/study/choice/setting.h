@@ -23,6 +23,7 @@ struct choice_setting {
     uint32_t region_count;
     uint32_t scenario_count;
     double foreign_share;              /* of the requests, for keys with another home */
+    double read_share;                 /* of the requests; the mean of the scenarios */
     struct phrase nouns[ACCESS_COUNT]; /* "read" and "write"; "": no client does that */
     struct phrase load;                /* "300 requests a second, 90% reads"; "": it differs between the designs */
     struct phrase fault;               /* follows "while": "Tokyo is cut off"; "": there is none */

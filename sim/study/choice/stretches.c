@@ -181,7 +181,7 @@ void stretches_merge(const struct period_cells *stretches, uint32_t count, struc
             period->stale.reads += it->stale.reads;
             period->stale.stale += it->stale.stale;
         }
-        if (count > 1 && (serves_nowhere(it, ACCESS_READ) || serves_nowhere(it, ACCESS_WRITE))) {
+        if (serves_nowhere(it, ACCESS_READ) || serves_nowhere(it, ACCESS_WRITE)) {
             period->pause_s = 0;
         }
     }

@@ -49,14 +49,40 @@ bool choice_is_touched(const struct choice *choice, uint32_t period) {
     return false;
 }
 
+static bool is_late(const struct choice *choice, uint32_t period) {
+    return choice->periods[period].late_s > 0 && choice_is_touched(choice, period);
+}
+
+uint32_t choice_first_late(const struct choice *choice) {
+    uint32_t period = 0;
+    while (period < choice->period_count && !is_late(choice, period)) {
+        period++;
+    }
+    return period;
+}
+
+static struct phrase clock_words(double at_s) {
+    return phrase_clock((sim_time)round(fmin(at_s, 1e9) * 1e9)); /* a stored table may have any number */
+}
+
+struct phrase choice_late_fault(const struct choice *choice) {
+    const uint32_t period = choice_first_late(choice);
+    assert(period < choice->period_count);
+    return phrase_of("the fault at %s", clock_words(choice->periods[period].late_s).text);
+}
+
 struct phrase choice_period_heading(const struct choice *choice, uint32_t period) {
     const struct period_words *words = &choice->periods[period];
     if (period == NORMAL_PERIOD) {
         return phrase_of("Normally");
     }
     const struct phrase length = phrase_of(", for %s", phrase_seconds(words->length_s).text);
+    const char *caveat = is_late(choice, period) ? " (the run ends too soon)" : "";
+    if (least_runs(choice) > 0 && !choice_is_touched(choice, period)) {
+        caveat = " (this fault hit nothing)";
+    }
     return phrase_of("%s%s%s", phrase_capital(words->during.text, NULL).text, words->length_s > 0 ? length.text : "",
-                     least_runs(choice) > 0 && !choice_is_touched(choice, period) ? " (this fault hit nothing)" : "");
+                     caveat);
 }
 
 static bool has_regions(const struct choice_setting *setting) {
@@ -153,14 +179,24 @@ static struct phrase counting_words(const struct choice *choice) {
 }
 
 struct phrase choice_method(const struct choice *choice) {
+    struct phrase words = counting_words(choice);
+    bool has_stretches = false, spares_clients = false;
     for (uint32_t i = 1; i < choice->period_count; i++) {
-        if (choice->periods[i].spares_clients) {
-            return phrase_of("%s In \"%s\", \"from\" and \"to\" default to \"all\", which spares the clients' "
-                             "messages; " ALL_WITH_CLIENTS " includes them.",
-                             counting_words(choice).text, fault_kind_name(FAULT_DEGRADE));
-        }
+        has_stretches = has_stretches || choice->periods[i].has_stretches;
+        spares_clients = spares_clients || choice->periods[i].spares_clients;
     }
-    return counting_words(choice);
+    if (spares_clients) {
+        words = phrase_of("%s In \"%s\", \"from\" and \"to\" default to \"all\", which spares the clients' "
+                          "messages; " ALL_WITH_CLIENTS " includes them.",
+                          words.text, fault_kind_name(FAULT_DEGRADE));
+    }
+    if (choice_first_late(choice) < choice->period_count) {
+        words = phrase_of("%s Requests open at the end are left out; raise \"duration\".", words.text);
+    }
+    if (has_stretches) {
+        words = phrase_of("%s Cells show a period's worst stretch.", words.text);
+    }
+    return words;
 }
 
 /* ---- Cells ---- */
@@ -278,36 +314,57 @@ static double least_failed(const struct choice *choice, const struct row_period 
 /* What the runs show about an outage: when it began, or that the leader was back before another one could serve. */
 static struct phrase outage_ending(const struct row_period *period) {
     if (period->down_from_s > 0) {
-        return phrase_of(", from %s to the end", phrase_clock((sim_time)round(period->down_from_s * 1e9)).text);
+        return phrase_of(", from %s to the end", clock_words(period->down_from_s).text);
     }
     return phrase_of("%s", period->causes.is_short_failover ? ", which may be too short for a failover" : "");
 }
 
-/* "": it serves some region. If only one kind of request fails, the cells say enough, unless a goal hides it. */
-static struct phrase outage_words(const struct choice *choice, const struct choice_row *row, uint32_t period) {
-    uint32_t kinds = 0, failing = 0, stopped = 0;
-    const char *noun = "";
-    for (enum access access = ACCESS_READ; access < ACCESS_COUNT; access++) {
-        kinds += choice_has_access(choice, access);
-        const double least = least_failed(choice, &row->periods[period], access);
-        stopped += least > CHOICE_STOPPED;
-        if (least > PACELC_AVAILABLE_AT) {
-            noun = choice->setting.nouns[access].text;
-            failing++;
-        }
-    }
-    if (period != NORMAL_PERIOD && stopped == kinds && failing < kinds && (failing == 0 || !row->has_latency_goal)) {
-        return phrase_of(
-            "Most requests %s%s %s", choice->is_closed ? "wait" : "fail",
-            choice->setting.region_count > 1 ? phrase_of(" in every %s", choice_place_noun(&choice->setting)).text : "",
-            choice->periods[period].during.text);
-    }
-    if (period == NORMAL_PERIOD || failing == 0 || (failing < kinds && !row->has_latency_goal)) {
+/* " for 6 s"; "": a stored table lacks the length, or the start of the outage tells it. */
+static struct phrase outage_length(const struct choice_row *row, uint32_t period, int kind) {
+    const struct outage *outage = &row->periods[period].outages[kind];
+    if (!(outage->length_s > 0) || row->periods[period].down_from_s > 0) {
         return (struct phrase){""};
     }
-    return phrase_of("Serves no %ss %s%s%s", failing < kinds ? noun : "request", choice->periods[period].during.text,
-                     outage_ending(&row->periods[period]).text,
-                     row->has_latency_goal ? "; a goal for latency leaves out the requests that fail" : "");
+    const char *bound = row->runs > 1 ? "up to " : "";
+    return phrase_of(" for %s%s", outage->is_open ? "at least " : bound, phrase_seconds(outage->length_s).text);
+}
+
+/* The kind of request of which more than this share fails in every region; OUTAGE_OF_ALL: each kind that clients send;
+ * OUTAGE_KINDS: none. */
+static int failing_kind(const struct choice *choice, const struct row_period *period, double share) {
+    int kind = OUTAGE_KINDS;
+    bool is_each = true;
+    for (enum access access = ACCESS_READ; access < ACCESS_COUNT; access++) {
+        if (least_failed(choice, period, access) > share) {
+            kind = (int)access;
+        } else if (choice_has_access(choice, access)) {
+            is_each = false;
+        }
+    }
+    return is_each && kind != OUTAGE_KINDS ? OUTAGE_OF_ALL : kind;
+}
+
+static const char *kind_noun(const struct choice *choice, int kind) {
+    assert(kind < OUTAGE_KINDS);
+    return kind < ACCESS_COUNT ? choice->setting.nouns[kind].text : "request";
+}
+
+static void add_outages(struct remarks *warnings, const struct choice *choice, const struct choice_row *row,
+                        uint32_t period) {
+    const struct row_period *it = &row->periods[period];
+    const char *during = choice->periods[period].during.text;
+    const int all = failing_kind(choice, it, PACELC_AVAILABLE_AT), most = failing_kind(choice, it, CHOICE_STOPPED);
+    if (all != OUTAGE_KINDS) {
+        add_remark(warnings,
+                   phrase_of("Serves no %ss%s %s%s%s", kind_noun(choice, all), outage_length(row, period, all).text,
+                             during, outage_ending(it).text,
+                             row->has_latency_goal ? "; a goal for latency leaves out the requests that fail" : ""));
+    }
+    if (most != all) {
+        const struct phrase where = phrase_of(" in every %s", choice_place_noun(&choice->setting));
+        add_remark(warnings, phrase_of("Most %ss %s%s %s", kind_noun(choice, most), choice->is_closed ? "wait" : "fail",
+                                       choice->setting.region_count > 1 ? where.text : "", during));
+    }
 }
 
 static struct phrase regions_words(const struct choice *choice, uint32_t bits) {
@@ -360,6 +417,18 @@ bool choice_has_fatal_place(const struct choice_row *row) {
     return row->fatal_places.text[0] != '\0' && row->setup.text[0] == '\0';
 }
 
+static struct phrase covered_loss_words(const struct choice_row *row, const char *write) {
+    if (row->covered_loss_runs > 0) {
+        return phrase_of("Loses acknowledged %ss in %u of %u runs, where later %ss to the same keys hide that", write,
+                         row->covered_loss_runs, row->runs, write);
+    }
+    if (row->doubted_loss_runs > 0) {
+        return phrase_of("May lose acknowledged %ss: in %u of %u runs, some are missing if the clients stop at a fault",
+                         write, row->doubted_loss_runs, row->runs);
+    }
+    return (struct phrase){""};
+}
+
 struct remarks choice_warnings(const struct choice *choice, const struct choice_row *row) {
     struct remarks warnings = {.count = 0};
     const struct row_period *normal = &row->periods[NORMAL_PERIOD];
@@ -369,6 +438,8 @@ struct remarks choice_warnings(const struct choice *choice, const struct choice_
     }
     if (row->excused_runs > 0) {
         add_remark(&warnings, phrase_of("In %u of %u runs, %s", row->excused_runs, row->runs, row->excused.text));
+        add_remark(&warnings, phrase_of("Its claim excludes that case, so this changes the exit status only if "
+                                        "\"expect\" has the check"));
     }
     if (normal->failed > 0) {
         add_remark(&warnings,
@@ -389,10 +460,12 @@ struct remarks choice_warnings(const struct choice *choice, const struct choice_
     for (uint32_t i = 0; i < choice->period_count; i++) {
         const struct row_period *it = &row->periods[i];
         const char *during = choice->periods[i].during.text;
-        add_any(&warnings, outage_words(choice, row, i));
+        if (i != NORMAL_PERIOD) {
+            add_outages(&warnings, choice, row, i);
+        }
         if (it->causes.loses_all_copies) {
             add_remark(&warnings, phrase_of("Every copy of the earlier %ss is destroyed %s", write, during));
-        } else if (it->causes.loses_a_quorum && !(it->lost_writes > 0)) {
+        } else if (it->causes.loses_a_quorum && !(it->lost_writes > 0) && row->covered_loss_runs == 0) {
             add_remark(&warnings, phrase_of("May lose acknowledged %ss %s: as many nodes lose data as a %s waits for. "
                                             "Later writes to the same keys can hide that",
                                             write, during, write));
@@ -408,6 +481,7 @@ struct remarks choice_warnings(const struct choice *choice, const struct choice_
                                             it->split_keys == 1 ? "key gets" : "keys get", during));
         }
     }
+    add_any(&warnings, covered_loss_words(row, write));
     return warnings;
 }
 
@@ -511,9 +585,23 @@ static bool shows_pause(const struct choice *choice, const struct choice_row *ro
     return false;
 }
 
+/* The table's "paused" does not say what pauses. "": both kinds of request do, or none. */
+static struct phrase lone_pause_words(const struct choice *choice, const struct choice_row *row, uint32_t period) {
+    enum { MUCH_LONGER = 3 };
+    const double pause_s = choice_pause(row, period);
+    const struct outage *outages = row->periods[period].outages;
+    const bool is_of_writes = outages[ACCESS_WRITE].length_s > outages[ACCESS_READ].length_s;
+    const double other_s = outages[is_of_writes ? ACCESS_READ : ACCESS_WRITE].length_s;
+    if (!(other_s > 0) || MUCH_LONGER * other_s >= pause_s) {
+        return (struct phrase){""};
+    }
+    return phrase_of("Only %ss pause, for %s%s, %s", kind_noun(choice, is_of_writes ? ACCESS_WRITE : ACCESS_READ),
+                     row->runs > 1 ? "up to " : "", phrase_seconds(pause_s).text, choice->periods[period].during.text);
+}
+
 static bool may_hide_loss(const struct choice *choice, const struct choice_row *row, uint32_t period) {
     const struct row_period *it = &row->periods[period];
-    if (it->causes.loses_a_quorum) {
+    if (it->causes.loses_a_quorum || row->covered_loss_runs > 0) {
         return false; /* a warning says more */
     }
     return choice->periods[period].harms_disks && it->has_touched && !(it->lost_writes > 0) && !row->is_never_stale;
@@ -528,7 +616,8 @@ static bool is_spared_loss(const struct choice *choice, const struct choice_row 
         }
         is_touched = is_touched || row->periods[i].has_touched;
     }
-    return row->risks_last_writes && is_touched && choice_has_access(choice, ACCESS_WRITE);
+    return row->risks_last_writes && row->covered_loss_runs == 0 && is_touched &&
+           choice_has_access(choice, ACCESS_WRITE);
 }
 
 bool choice_may_lose_writes(const struct choice *choice, const struct choice_row *row) {
@@ -537,7 +626,7 @@ bool choice_may_lose_writes(const struct choice *choice, const struct choice_row
             return true;
         }
     }
-    return is_spared_loss(choice, row);
+    return row->doubted_loss_runs > 0 || is_spared_loss(choice, row);
 }
 
 /* A store such as Riak is known as PA, but a cut-off region fails until the other nodes count as down. */
@@ -605,6 +694,7 @@ struct remarks choice_notes(const struct choice *choice, const struct choice_row
         const struct row_period *it = &row->periods[i];
         const struct phrase leaders = leaders_words(choice, row, i);
         add_any(&notes, idle_words(choice, row, i));
+        add_any(&notes, lone_pause_words(choice, row, i));
         if (it->others_failed > 0) {
             add_remark(&notes, phrase_of("%s of the follows, unfollows and retractions fail %s",
                                          phrase_share(it->others_failed).text, choice->periods[i].during.text));

@@ -14,6 +14,9 @@ struct phrase choice_method(const struct choice *choice); /* what "fail" and "wa
 
 bool choice_has_access(const struct choice *choice, enum access access);
 bool choice_is_touched(const struct choice *choice, uint32_t period); /* its faults affected some design */
+/* The first period with a fault that the end of the run leaves too little time; `period_count`: none. */
+uint32_t choice_first_late(const struct choice *choice);
+struct phrase choice_late_fault(const struct choice *choice); /* "the fault at 19 s"; there must be one */
 struct phrase choice_period_heading(const struct choice *choice,
                                     uint32_t period); /* "While Tokyo is cut off, for 10 s" */
 struct phrase choice_region_heading(const struct choice *choice, uint32_t region);
@@ -36,7 +39,7 @@ double choice_worst_failed(const struct choice *choice, const struct row_period 
 
 /* ---- Rows ---- */
 
-enum { MOST_REMARKS = 14 + 5 * MOST_PERIODS };
+enum { MOST_REMARKS = 14 + 6 * MOST_PERIODS };
 struct remarks {
     struct phrase items[MOST_REMARKS]; /* sentences without a full stop */
     uint32_t count;
@@ -45,7 +48,7 @@ struct remarks {
  * and lost and conflicting writes. */
 struct remarks choice_warnings(const struct choice *choice, const struct choice_row *row);
 bool choice_has_fatal_place(const struct choice_row *row); /* a warning says which region's loss stops it */
-/* Whether one of its notes says that it may lose more writes than the runs show. */
+/* Whether a note or a warning says that it may lose more writes than the runs show. */
 bool choice_may_lose_writes(const struct choice *choice, const struct choice_row *row);
 /* What else a reader needs to understand its figures. */
 struct remarks choice_notes(const struct choice *choice, const struct choice_row *row);

@@ -4,6 +4,7 @@ import math
 import random
 
 DURATION = 24
+SLOW_SYNC = "150ms"
 MODELS = [{"model": "raft"}, {"model": "raft", "params": {"reads": "lease"}}, {"model": "paxos"}, {"model": "paxos", "params": {"reads": "lease"}},
           {"model": "quorum"}, {"model": "quorum", "params": {"r": 1, "w": 1}}, {"model": "quorum", "params": {"r": 1, "w": 3}},
           {"model": "leader"}, {"model": "leader", "params": {"replication": "async"}},
@@ -46,6 +47,24 @@ def draw_disaster(chance, names):
                           [{"name": "f0", "at": "7s", "for": "8s", "slow-disk": {"of": first, "times": 1000}}]])
 
 
+def add_blind_spot(chance, scenario, turn):
+    """Writes that stop while reads go on, a fault just before the end, a loss that later writes cover, or reads that are fast at the price of writes."""
+    designs = scenario["designs"]
+    if turn == 0:
+        scenario["faults"] = [{"name": "f0", "at": "7s", "for": chance.choice(["6s", "30s"]), "stall-disk": "all"}]
+    elif turn == 1:
+        scenario["faults"] = [it for it in scenario["faults"] if it["at"] == "5s"] + [{"name": "late", "at": "22.5s", "for": "30s", "crash": "store/1"}]
+    elif turn == 2:
+        scenario["faults"] = [{"name": "f0", "at": "7s", "for": "1s", "crash": "all"}]
+        scenario["workload"]["keys"] = {"uniform": {"count": 5}}
+        designs.pop("fifth", None)
+        designs["second"] = {"model": "quorum", "disk": {"when": "never"}}
+    else:
+        designs["second"] = {"model": "raft", "params": {"reads": "lease"}, "disk": {"sync": SLOW_SYNC}}
+    if turn % 3 == 0:
+        scenario["workload"]["mix"] = {"read": 0.1, "write": 0.9}
+
+
 def draw(seed, attempt):
     """The scenario, its round trips in seconds, and whether it is idle: without queues or loss."""
     chance = random.Random(f"{seed} {attempt}")
@@ -74,4 +93,6 @@ def draw(seed, attempt):
         designs["fifth"] = {"model": chance.choice(["raft", "paxos"]), "homes": {"survive": chance.choice(["zone", "region"])}}
     if seed % 3 == 0:
         scenario["faults"] = draw_disaster(chance, list(workload["clients"]))
+    elif seed % 3 == 1:
+        add_blind_spot(chance, scenario, seed // 3 % 4)
     return scenario, trips, load == "idle"
