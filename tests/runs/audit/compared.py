@@ -60,6 +60,7 @@ def add_blind_spot(chance, scenario, turn):
         designs.pop("fifth", None)
         designs["second"] = {"model": "quorum", "disk": {"when": "never"}}
     else:
+        scenario["faults"] = []
         designs["second"] = {"model": "raft", "params": {"reads": "lease"}, "disk": {"sync": SLOW_SYNC}}
     if turn % 3 == 0:
         scenario["workload"]["mix"] = {"read": 0.1, "write": 0.9}
