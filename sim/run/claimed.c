@@ -4,6 +4,7 @@
 #include "sim/base/text.h"
 #include "sim/check/checks.h"
 #include "sim/machine/cluster.h"
+#include "sim/scenario/model_traits.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -25,6 +26,22 @@ bool claimed_loses_power(const struct scenario *scenario, const struct system_co
         loses_power = loses_power || kind == FAULT_CRASH || kind == FAULT_TORN_WRITE;
     }
     return loses_power && config->disk_delay > 0;
+}
+
+/* An asynchronous leader, a write quorum of one, or many leaders that resolve conflicts later. */
+static bool replicates_later(const struct system_config *system) {
+    const struct traits traits = {.model = system->model, .params = system->params};
+    return system->nodes > 1 && (traits_apply(&traits, "replication=async") || traits_apply(&traits, "w=1") ||
+                                 traits_parameter(system->model, "conflicts") != NULL);
+}
+
+bool claimed_risks_last_writes(const struct scenario *scenario, const struct system_config *config) {
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
+        if (scenario->faults[i].kind == FAULT_CRASH) {
+            return replicates_later(config);
+        }
+    }
+    return false;
 }
 
 static bool stands(const struct system_config *config, const char *check) {

@@ -23,6 +23,9 @@ uint32_t claimed_maker(const struct scenario *scenario, uint32_t system, const c
 /* True if the system's disks acknowledge writes before they are durable, and a fault cuts the power. */
 bool claimed_loses_power(const struct scenario *scenario, const struct system_config *config);
 
+/* True if the system acknowledges writes before they have a second copy, and the scenario has a crash. */
+bool claimed_risks_last_writes(const struct scenario *scenario, const struct system_config *config);
+
 /* True if no model makes any claims, or if nodes run a user's program: then only the scenario's author knows what
  * should hold. */
 bool claimed_is_unknown(const struct scenario *scenario);

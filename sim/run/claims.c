@@ -6,6 +6,7 @@
 #include "sim/load/judged.h"
 #include "sim/run/claimed.h"
 #include "sim/run/crash.h"
+#include "sim/run/retrial.h"
 #include "sim/scenario/model_traits.h"
 
 #include <assert.h>
@@ -53,24 +54,80 @@ static bool is_judged_with(const struct run *run, const struct check *check, uin
     return check_understands(check, &run->scenario->workloads[workload]);
 }
 
-uint32_t claims_find_system(const struct run *run, const struct check *check, uint32_t owner) {
+static struct scenario without_faults(const struct scenario *scenario) {
+    struct scenario calm = *scenario;
+    calm.fault_count = 0;
+    return calm;
+}
+
+typedef bool claim_test(const struct scenario *scenario, const struct check *check, uint32_t system);
+
+static bool is_claimed(const struct scenario *scenario, const struct check *check, uint32_t system) {
+    return claimed_by(scenario, system, check->name);
+}
+
+static bool is_binding(const struct scenario *scenario, const struct check *check, uint32_t system) {
+    return is_claimed(scenario, check, system) && claims_find_broken_condition(scenario, check, system) == NULL;
+}
+
+/* The first occurrence with which the faults that have begun fail the test. NULL: none, or it fails without faults. */
+static const struct fault_occurrence *find_first_beyond(const struct run *run, const struct check *check,
+                                                        uint32_t system, claim_test *test) {
     const struct scenario *scenario = run->scenario;
+    struct scenario so_far = without_faults(scenario);
+    if (test(scenario, check, system) || !test(&so_far, check, system)) {
+        return NULL;
+    }
+    struct fault_config *begun = memory_new(scenario->fault_count, sizeof *begun);
+    bool *has_begun = memory_new(scenario->fault_count, sizeof *has_begun);
+    const struct fault_occurrence *found = NULL;
+    so_far.faults = begun;
+    for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster) && found == NULL; i++) {
+        const struct fault_occurrence *it = cluster_occurrence(run->cluster, i);
+        assert(it->fault < scenario->fault_count);
+        if (!has_begun[it->fault]) {
+            has_begun[it->fault] = true;
+            begun[so_far.fault_count++] = scenario->faults[it->fault];
+            found = test(&so_far, check, system) ? NULL : it;
+        }
+    }
+    free(begun);
+    free(has_begun);
+    return found;
+}
+
+const struct fault_occurrence *claims_find_uncovered(const struct run *run, const struct check *check,
+                                                     uint32_t system) {
+    return find_first_beyond(run, check, system, is_claimed);
+}
+
+static sim_time end_of_claim(const struct run *run, const struct check *check, uint32_t system) {
+    const struct fault_occurrence *uncovered = claims_find_uncovered(run, check, system);
+    return uncovered != NULL ? uncovered->start : SIM_NEVER;
+}
+
+uint32_t claims_find_system(const struct run *run, const struct check *check, uint32_t owner) {
     if (!is_open(run, check)) {
         return UINT32_MAX;
     }
+    const struct scenario calm = without_faults(run->scenario);
     if (check->owner == CHECK_OF_SYSTEM) {
-        return claimed_by(scenario, owner, check->name) ? owner : UINT32_MAX;
+        return is_claimed(&calm, check, owner) ? owner : UINT32_MAX;
     }
     uint32_t system = UINT32_MAX;
-    for (uint32_t w = 0; w < scenario->workload_count; w++) {
-        if (is_judged_with(run, check, owner, w)) {
-            system = claimed_maker(scenario, scenario->workloads[w].target, check->name);
-            if (!claimed_by(scenario, system, check->name)) {
-                return UINT32_MAX;
-            }
+    for (uint32_t w = 0; w < calm.workload_count; w++) {
+        if (!is_judged_with(run, check, owner, w)) {
+            continue;
+        }
+        const uint32_t maker = claimed_maker(&calm, calm.workloads[w].target, check->name);
+        if (!is_claimed(&calm, check, maker)) {
+            return UINT32_MAX;
+        }
+        if (system == UINT32_MAX || end_of_claim(run, check, maker) <= end_of_claim(run, check, system)) {
+            system = maker;
         }
     }
-    return system == UINT32_MAX || claimed_is_bypassed(scenario, check->name) ? UINT32_MAX : system;
+    return system == UINT32_MAX || claimed_is_bypassed(&calm, check->name) ? UINT32_MAX : system;
 }
 
 /* ---- The budget ---- */
@@ -106,16 +163,21 @@ bool claims_may_judge(const struct run *run, const struct check *check) {
     if (!is_open(run, check) || !is_affordable(check, estimate_operations(scenario))) {
         return false;
     }
+    const struct scenario calm = without_faults(scenario);
     if (check->owner == CHECK_OF_SYSTEM) {
-        return claimed_holds(scenario, check->name);
+        return claimed_holds(&calm, check->name);
     }
     for (uint32_t w = 0; w < scenario->workload_count; w++) {
         const struct workload_config *it = &scenario->workloads[w];
-        if (check_understands(check, it) && claimed_by(scenario, it->target, check->name)) {
+        if (check_understands(check, it) && is_claimed(&calm, check, it->target)) {
             return true;
         }
     }
     return false;
+}
+
+bool claims_can_afford(const struct run *run, const struct check *check) {
+    return is_affordable(check, fmax(estimate_operations(run->scenario), load_count(run->load)));
 }
 
 uint64_t claims_most_steps(const struct run *run) {
@@ -136,14 +198,16 @@ static bool ends_without_faults(const struct run *run) {
     return !run->was_stopped && progress_is_healed(run->cluster, &healed) && run->ended - healed >= QUIET_END;
 }
 
+static bool is_about_end(const struct check *check) {
+    return check->is_eventual || (check->needs != CHECK_NEEDS_NOTHING && check->needs != CHECK_NEEDS_LOSS &&
+                                  check->needs != CHECK_NEEDS_LASTING_CUT);
+}
+
 const char *claims_find_obstacle(const struct run *run, const struct check *check) {
-    if (!is_affordable(check, fmax(estimate_operations(run->scenario), load_count(run->load)))) {
+    if (!claims_can_afford(run, check)) {
         return "a run of this size judges only what \"expect\" names";
     }
-    const bool is_about_end =
-        check->is_eventual || (check->needs != CHECK_NEEDS_NOTHING && check->needs != CHECK_NEEDS_LOSS &&
-                               check->needs != CHECK_NEEDS_LASTING_CUT);
-    if (is_about_end && !ends_without_faults(run)) {
+    if (is_about_end(check) && !ends_without_faults(run)) {
         return "the run must end with 3.5 s without faults";
     }
     for (uint32_t w = 0; needs_silence(check) && w < run->scenario->workload_count; w++) {
@@ -166,7 +230,7 @@ static bool is_within_budget(void *most_events, const struct run_progress *progr
 }
 
 /* Repeats the run with the time that a hunt would add (sim/search/trial/quiet_time.h). */
-static bool stays_violated(const struct run *run, const struct check *check) {
+static bool stays_violated(const struct run *run, const struct check *check, uint32_t system) {
     const bool needs_clients = check->needs == CHECK_NEEDS_RECOVERY;
     const struct expectation only = {.kind = EXPECT_CHECK, .subject = check->name};
     struct scenario longer = *run->scenario;
@@ -184,7 +248,8 @@ static bool stays_violated(const struct run *run, const struct check *check) {
                                                                    .skips_claims = true,
                                                                    .progress = is_within_budget,
                                                                    .progress_context = &most_events});
-    const bool stays = again->expectations[0].verdict == VERDICT_VIOLATED && ends_without_faults(again);
+    const bool stays = again->expectations[0].verdict == VERDICT_VIOLATED && ends_without_faults(again) &&
+                       claims_find_uncovered(again, check, system) == NULL;
     run_free(again);
     crash_about(run->cluster);
     free(workloads);
@@ -319,8 +384,61 @@ const char *claims_find_excuse(const struct run *run, const struct check *check,
     if (check->is_timely && !has_time_and_capacity(run, violation)) {
         return "violated, but overload or timeouts that are too short can cause that";
     }
-    if ((claims_time_may_mend(check, violation) || needs_silence(check)) && !stays_violated(run, check)) {
+    if ((claims_time_may_mend(check, violation) || needs_silence(check)) && !stays_violated(run, check, system)) {
         return "violated at the end, but more time may mend that";
     }
     return NULL;
+}
+
+/* ---- The time before a fault ---- */
+
+struct early_search {
+    const struct check *check;
+    uint32_t owner;
+    struct check_result *found;
+};
+
+static double find_early_violation(const struct run_symptom *symptom, const struct run *run) {
+    const struct early_search *search = symptom->context;
+    const enum check_owner scope = search->check->owner;
+    for (const struct run_check *it = run->checks; it < run->checks + run->check_count; it++) {
+        const uint32_t owner = scope == CHECK_OF_SYSTEM ? it->system : it->workload;
+        if (text_is_same(it->name, search->check->name) && (scope == CHECK_OF_RUN || owner == search->owner) &&
+            it->result.verdict == VERDICT_VIOLATED) {
+            *search->found = it->result;
+            return 1;
+        }
+    }
+    return 0;
+}
+
+/* The time of the run's own violation would not do: a checker may name a later one, or only the end of the run. */
+static bool is_violated_until(const struct run *run, const struct early_search *search, sim_time until) {
+    const struct expectation only = {.kind = EXPECT_CHECK, .subject = search->check->name};
+    const struct run_symptom symptom = {
+        .measure = find_early_violation, .context = search, .until = until, .expectation = &only};
+    struct retrials retrials = retrials_of(run);
+    double amount = 0;
+    return until > 0 && retrial_measure(&retrials, run->scenario, run->seed, &symptom, &amount) && amount > 0;
+}
+
+bool claims_is_violated_before_fault(const struct run *run, const struct check *check, uint32_t system, uint32_t owner,
+                                     struct check_result *result) {
+    assert(result->verdict == VERDICT_VIOLATED);
+    const struct fault_occurrence *fault = find_first_beyond(run, check, system, is_binding);
+    if (fault == NULL || is_about_end(check)) {
+        return false;
+    }
+    struct check_result found = *result;
+    const bool is_early = check->evidence == CHECK_PROBES /* these are judged as they come */
+                              ? result->at < fault->start
+                              : is_violated_until(run, &(struct early_search){check, owner, &found}, fault->start - 1);
+    if (!is_early || (check->is_timely && !has_time_and_capacity(run, &found))) {
+        return false;
+    }
+    char start[VERDICT_TIME_BYTES];
+    *result = found;
+    verdict_add(result, "\nOnly the time before %s counts: the claim does not cover the fault \"%s\".",
+                verdict_time(start, fault->start), run->scenario->faults[fault->fault].name);
+    return true;
 }

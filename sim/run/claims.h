@@ -14,8 +14,19 @@
 /* Before the run: whether it has to keep what the check needs. */
 bool claims_may_judge(const struct run *run, const struct check *check);
 
-/* The system that claims the check for this owner; UINT32_MAX: none, or the run does not judge the claim. */
+/* The system that claims the check for this owner, at least until a fault begins. Of several, it is the one whose claim
+ * ends first. UINT32_MAX: none, or the run does not judge the claim. */
 uint32_t claims_find_system(const struct run *run, const struct check *check, uint32_t owner);
+
+/* The first fault of the run that the system's claim does not cover; NULL: none, or there is no such claim. */
+const struct fault_occurrence *claims_find_uncovered(const struct run *run, const struct check *check, uint32_t system);
+
+/* For a violated check: whether it is violated already before the first fault that ends or excuses the claim. This
+ * may repeat the run up to that fault, and on success replaces `*result` with what it finds there. */
+bool claims_is_violated_before_fault(const struct run *run, const struct check *check, uint32_t system, uint32_t owner,
+                                     struct check_result *result);
+
+bool claims_can_afford(const struct run *run, const struct check *check);
 
 const char *claims_find_obstacle(const struct run *run, const struct check *check); /* why it cannot be judged */
 uint64_t claims_most_steps(const struct run *run);                                  /* of a checker's search */

@@ -14,6 +14,7 @@
 #include "sim/run/claims.h"
 #include "sim/run/covered_loss.h"
 #include "sim/run/cut_off_doubt.h"
+#include "sim/run/lack.h"
 #include "sim/run/pacelc.h"
 #include "sim/run/stale_doubt.h"
 #include "sim/run/step_harm.h"
@@ -188,12 +189,32 @@ static struct unchecked_claim *add_unchecked(struct run *run, const char *name, 
     return added;
 }
 
+static void add_claim(struct run *run, const struct check *check, uint32_t owner, uint16_t workload,
+                      const struct check_result *result) {
+    struct run_check *added = add_check(run, check, check->owner == CHECK_OF_SYSTEM ? owner : UINT32_MAX, workload);
+    added->result = *result;
+    added->is_claim = true;
+}
+
+static void add_uncovered(struct run *run, const struct check *check, uint32_t system,
+                          const struct fault_occurrence *fault, bool is_violated) {
+    const struct phrase why =
+        phrase_of("%snot claimed under the fault \"%s\", which begins at %s", is_violated ? "violated, but " : "",
+                  run->scenario->faults[fault->fault].name, phrase_clock(fault->start).text);
+    add_unchecked(run, check->name, system, why.text);
+}
+
 static void judge_claim(struct run *run, const struct check *check, uint32_t owner, struct check_memory *memory) {
     const uint32_t system = claims_find_system(run, check, owner);
     if (system == UINT32_MAX) {
         return;
     }
+    const struct fault_occurrence *uncovered = claims_find_uncovered(run, check, system);
     const char *why = claims_find_obstacle(run, check);
+    if (why != NULL && uncovered != NULL) {
+        add_uncovered(run, check, system, uncovered, false);
+        return;
+    }
     if (why != NULL) {
         add_unchecked(run, check->name, system, why);
         return;
@@ -204,6 +225,15 @@ static void judge_claim(struct run *run, const struct check *check, uint32_t own
     if (!ask_judge(run, check, &question, &result) || (check->is_supporting && lacks_chance(&result))) {
         return;
     }
+    const bool is_violated = result.verdict == VERDICT_VIOLATED;
+    if (is_violated && claims_is_violated_before_fault(run, check, system, owner, &result)) {
+        add_claim(run, check, owner, question.workload, &result);
+        return;
+    }
+    if (uncovered != NULL) {
+        add_uncovered(run, check, system, uncovered, is_violated);
+        return;
+    }
     if (check->is_quiet && result.verdict == VERDICT_HOLDS) {
         return;
     }
@@ -211,17 +241,14 @@ static void judge_claim(struct run *run, const struct check *check, uint32_t own
         why = "no chance to fail";
     } else if (result.verdict == VERDICT_INCONCLUSIVE) {
         why = result.detail;
-    } else if (result.verdict == VERDICT_VIOLATED) {
+    } else if (is_violated) {
         why = claims_find_excuse(run, check, system, &result);
     }
     if (why != NULL) {
-        add_unchecked(run, check->name, system, why)->is_excused = result.verdict == VERDICT_VIOLATED;
+        add_unchecked(run, check->name, system, why)->is_excused = is_violated;
         return;
     }
-    struct run_check *added =
-        add_check(run, check, check->owner == CHECK_OF_SYSTEM ? owner : UINT32_MAX, question.workload);
-    added->result = result;
-    added->is_claim = true;
+    add_claim(run, check, owner, question.workload, &result);
 }
 
 static void judge_owner(struct run *run, const struct check *check, uint32_t owner, struct check_memory *memory) {
@@ -708,6 +735,9 @@ void run_conclude(struct run *run) {
         if (run_check_is_unexpected(run, &run->checks[i])) {
             run->verdict = VERDICT_VIOLATED;
         }
+    }
+    if (lack_of_run(run) != NULL) {
+        run->verdict = VERDICT_INCONCLUSIVE;
     }
 }
 

@@ -12,6 +12,7 @@ run_sources = [
   'cut_off_doubt.c',
   'stale_doubt.c',
   'step_harm.c',
+  'lack.c',
   'lock_waits.c',
   'log_watch.c',
   'metric_noise.c',

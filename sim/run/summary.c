@@ -12,6 +12,7 @@
 #include "sim/load/attempts.h"
 #include "sim/machine/application.h"
 #include "sim/machine/outside.h"
+#include "sim/run/lack.h"
 #include "sim/run/pacelc.h"
 #include "sim/run/summary_budget.h"
 #include "sim/run/summary_design.h"
@@ -388,6 +389,10 @@ void summary_json(struct run *run, const char *replay, const struct summary_host
     json_put_seed(&json, "seed", run->seed);
     json_put_format(&json, "trace_hash", "%016llx", (unsigned long long)run->trace_hash);
     json_put_string(&json, "verdict", verdict_name(run->verdict));
+    const char *lack = lack_of_run(run);
+    if (lack != NULL) {
+        json_put_string(&json, "lack", lack);
+    }
     json_put_seconds(&json, "simulated_s", run->ended);
     json_put_count(&json, "events", run->events);
     add_share(run, &json);

@@ -1,6 +1,7 @@
 /* The sections of a run's report: the finding, the events, the violations with their causes, and the cost. */
 #include "viz/report/html.h"
 
+#include "sim/run/lack.h"
 #include "sim/run/words/answer.h"
 #include "sim/run/words/caveats.h"
 #include "sim/run/words/check_scope.h"
@@ -62,6 +63,10 @@ static void add_head(const struct report *report, const struct sentence *sentenc
     text_add(report->out, "<header class=\"of-run\">\n");
     page_head(report->out, scenario->title, scenario->question, NULL);
     html_sentence(sentence, report->out);
+    const char *lack = lack_of_run(run);
+    if (lack != NULL) {
+        page_paragraph(report->out, "note", lack);
+    }
     const struct caveats caveats = caveats_of(run);
     for (uint32_t i = 0; i < caveats.count; i++) {
         page_paragraph(report->out, "faint", phrase_of("Note: %s", caveats.items[i].text).text);

@@ -264,6 +264,7 @@ static enum exit_status report(const struct hunt_options *options, const struct 
                                  .say_to = json ? stderr : stdout};
         status = exit_worse(status, hunt_page_write(&page, options, result));
     }
+    hunt_tell_tolerated(options, result, json ? stderr : stdout);
     for (uint32_t i = 0; i < result->finding_count; i++) {
         free(paths[i]);
     }

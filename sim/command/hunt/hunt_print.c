@@ -26,9 +26,6 @@ void hunt_tell_finding(const struct hunt_options *options, const struct hunt_fin
     if (finding->is_unclaimed) {
         printf("  The scenario expects this check, but its models do not claim it under these faults.\n");
     }
-    if (finding->is_unclaimed && !options->is_strict) {
-        printf("  So the exit status ignores it: add --strict, or mark it with \"only_own_faults\": true.\n");
-    }
     if (finding->seeds > 1) {
         printf("  %" PRIu64 " seeds failed in this way\n", finding->seeds);
     }
@@ -293,4 +290,16 @@ void hunt_tell(const struct hunt_options *options, const struct hunt_result *res
     waived_describe(options, &unjudged);
     fputs(unjudged.bytes, stdout);
     text_free(&unjudged);
+}
+
+void hunt_tell_tolerated(const struct hunt_options *options, const struct hunt_result *result, FILE *to) {
+    if (result->finding_count == 0 || hunt_has_failed(options, result)) {
+        return;
+    }
+    fprintf(to,
+            "\nThe scenario's expectations FAILED in %" PRIu64 " of %" PRIu64
+            " runs, and `spacelike run` exits with 1 on what was saved.\n"
+            "This hunt's exit status ignores that, because the models do not claim these checks under those faults.\n"
+            "To fail the hunt, add --strict. To keep an expectation out of hunts, give it \"only_own_faults\": true.\n",
+            result->totals.failed, result->totals.runs);
 }

@@ -10,6 +10,7 @@
 #include "sim/measure/feeds/pages.h"
 #include "sim/measure/metric.h"
 #include "sim/run/cut_off_doubt.h"
+#include "sim/run/lack.h"
 #include "sim/run/stale_doubt.h"
 #include "sim/run/words/alarms.h"
 #include "sim/run/words/check_scope.h"
@@ -208,6 +209,11 @@ static void print_sentence(struct retrials *retrials, FILE *to) {
 static void print_causes(struct retrials *retrials, const struct report_style *style, FILE *to) {
     const struct run *run = retrials->run;
     struct text lines = {0};
+    const char *lack = lack_of_run(run);
+    if (lack != NULL) {
+        fprintf(to, "  ");
+        report_wrapped(to, lack, 2, 2);
+    }
     if (alarms_is_faded_find(run)) {
         text_add(&lines, "A seed need not repeat in another version, so this does not show that the bug is fixed. "
                          "`hunt --fixed` does.");

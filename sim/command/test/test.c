@@ -15,6 +15,7 @@
 #include "sim/command/test/test_results.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
+#include "sim/run/lack.h"
 #include "sim/run/summary.h"
 #include "sim/run/words/alarms.h"
 #include "sim/run/words/check_scope.h"
@@ -151,6 +152,10 @@ static void add_failures(const struct run *run, struct text *out) {
             text_add(out, "%s: %s\n%s%s", check->label, verdict_name(check->result.verdict), check->result.detail,
                      check->result.detail[0] != '\0' ? "\n" : "");
         }
+    }
+    const char *lack = lack_of_run(run);
+    if (lack != NULL) {
+        text_add(out, "%s\n", lack);
     }
     add_replay(run->scenario, &run->options, out);
 }

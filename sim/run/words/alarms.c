@@ -2,6 +2,7 @@
 
 #include "sim/measure/evidence.h"
 #include "sim/measure/time/interval.h"
+#include "sim/run/claimed.h"
 #include "sim/run/cut_off_doubt.h"
 #include "sim/run/retrial.h"
 #include "sim/run/words/course.h"
@@ -36,10 +37,40 @@ static void add_excused_claims(struct alarms *alarms, const struct run *run) {
     text_free(&names);
 }
 
+static bool passes_as_durable(const struct run *run) {
+    for (uint32_t i = 0; i < run->expectation_count; i++) {
+        const struct run_expectation *judged = &run->expectations[i];
+        const struct expectation *goal = judged->expectation;
+        const bool is_check = goal->kind == EXPECT_CHECK && text_is_same(goal->subject, "no-lost-writes");
+        const bool is_bound = goal->kind == EXPECT_METRIC && phrase_ends_with(goal->subject, "write.lost");
+        if ((is_check || is_bound) && !goal->is_violated && !goal->is_effect && judged->verdict == VERDICT_HOLDS) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* What a node sent before its crash still arrives, so a run seldom shows this loss. */
+static void add_spared_loss(struct alarms *alarms, const struct run *run) {
+    const struct scenario *scenario = run->scenario;
+    for (uint32_t w = 0; w < scenario->workload_count && passes_as_durable(run); w++) {
+        const uint32_t target = scenario->workloads[w].target;
+        if (claimed_risks_last_writes(scenario, &scenario->systems[target]) &&
+            !claimed_by(scenario, target, "no-lost-writes")) {
+            add(alarms, phrase_of("%s acknowledges writes before they have a second copy, so a crash can lose them; "
+                                  "this run is the best case",
+                                  scenario->systems[target].name));
+            return;
+        }
+    }
+}
+
 static void add_lost_writes(struct alarms *alarms, const struct run *run) {
     double lost = 0;
     if (measures_value(run->measures, "write.lost", measures_find_window(run->measures, "all"), &lost) && lost > 0) {
         add(alarms, phrase_fill("{} acknowledged {write is|writes are} lost", phrase_count(lost).text, lost == 1, ""));
+    } else {
+        add_spared_loss(alarms, run);
     }
 }
 
@@ -79,6 +110,35 @@ static bool add_hidden_outage(struct alarms *alarms, const struct run *run, cons
     return false;
 }
 
+/* An outage is a time in which no request succeeds. So its metrics miss the failures of some clients, or some keys. */
+static bool add_hidden_failures(struct alarms *alarms, const struct run *run, const struct expectation *goal,
+                                const struct window *window) {
+    const char *slash = strrchr(goal->subject, '/'), *name = slash != NULL ? slash + 1 : goal->subject;
+    const char *outage = strstr(name, "outage.");
+    const bool is_uptime = text_is_same(name, "availability") && goal->has_low;
+    if (!is_uptime && !text_has_word("mttr mtbf", name) && (outage == NULL || !goal->has_high || goal->has_low)) {
+        return false;
+    }
+    const bool is_of_kind = outage != NULL && outage > name;
+    const int prefix = (int)((is_of_kind ? outage : name) - goal->subject);
+    const struct phrase share = phrase_of("%.*s%s", prefix, goal->subject, is_of_kind ? "availability" : "nines"),
+                        total = phrase_of("%.*soutage.total", prefix, goal->subject);
+    double value, outage_s;
+    if (!measures_value(run->measures, share.text, window, &value) ||
+        !measures_value(run->measures, total.text, window, &outage_s)) {
+        return false;
+    }
+    const double failed = is_of_kind ? 1 - value : pow(10, -value);
+    const double hidden = failed - outage_s / ((double)window_length(window) / SIM_SECOND);
+    const double noticeable = 0.01; /* an outage and its failures differ a little by chance */
+    if (is_uptime ? hidden <= noticeable || 1 - failed >= goal->low : hidden <= alarming_failures) {
+        return false;
+    }
+    add(alarms, phrase_of("%s of the requests fail, which %s does not show: it counts only times in which all fail",
+                          phrase_share(failed).text, goal->subject));
+    return true;
+}
+
 /* Other clients are served meanwhile, or the limit would be inconclusive. */
 static bool add_blocked_clients(struct alarms *alarms, const struct run *run, const struct expectation *goal,
                                 const struct window *window) {
@@ -105,7 +165,8 @@ static void add_blind_limit(struct alarms *alarms, const struct run *run) {
         struct interval interval;
         const struct window *window = run_expectation_window(run, goal, &own, &interval);
         if (window != NULL &&
-            (add_hidden_outage(alarms, run, goal, window) || add_blocked_clients(alarms, run, goal, window))) {
+            (add_hidden_outage(alarms, run, goal, window) || add_hidden_failures(alarms, run, goal, window) ||
+             add_blocked_clients(alarms, run, goal, window))) {
             return;
         }
     }

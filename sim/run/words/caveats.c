@@ -2,6 +2,7 @@
 
 #include "sim/load/judged.h"
 #include "sim/measure/clients/client_time.h"
+#include "sim/run/claimed.h"
 #include "sim/run/cut_off_doubt.h"
 #include "sim/run/words/course.h"
 #include "sim/run/words/fault_words.h"
@@ -188,6 +189,30 @@ static void add_latency_of_survivors(struct caveats *caveats, const struct run *
     }
 }
 
+/* A pass says much less about a check that nothing in the design enforces. */
+static void add_unclaimed_pass(struct caveats *caveats, const struct run *run) {
+    const struct scenario *scenario = run->scenario;
+    if (scenario->design != NULL || claimed_is_unknown(scenario)) {
+        return;
+    }
+    struct text names = {0};
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < run->expectation_count; i++) {
+        const struct expectation *goal = run->expectations[i].expectation;
+        if (goal->kind == EXPECT_CHECK && !goal->is_violated && run->expectations[i].verdict == VERDICT_HOLDS &&
+            claimed_is_to_clients(goal->subject) && !claimed_holds(scenario, goal->subject)) {
+            text_add(&names, "%s%s", count++ > 0 ? ", " : "", goal->subject);
+        }
+    }
+    if (count > 0) {
+        add(caveats,
+            phrase_fill("{} {holds|hold} in this run, but the models do not claim {it|them} with these settings "
+                        "and faults. `spacelike hunt --strict` tries other faults.",
+                        names.bytes, count == 1, ""));
+    }
+    text_free(&names);
+}
+
 /* Systems of one product often meet the same gaps. */
 static void add_product_gaps(struct caveats *caveats, const struct run *run, uint32_t system) {
     const struct phrase gaps = product_gaps_words(run, system);
@@ -208,6 +233,7 @@ struct caveats caveats_of(const struct run *run) {
     struct caveats caveats = {0};
     add_start(&caveats, run);
     add_latency_of_survivors(&caveats, run);
+    add_unclaimed_pass(&caveats, run);
     add_spared_clients(&caveats, scenario);
     for (uint32_t i = 0; i < scenario->system_count; i++) {
         add_election_timeout(&caveats, run, &scenario->systems[i]);

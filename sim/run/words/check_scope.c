@@ -2,6 +2,7 @@
 
 #include "sim/check/checks.h"
 #include "sim/design/design.h"
+#include "sim/run/claims.h"
 
 /* A check of what clients see, or of the data that they leave, is about the system that they call. */
 static bool is_about(const struct run *run, const struct run_check *check, uint32_t system) {
@@ -72,22 +73,27 @@ static bool repeats(const struct run *run, uint32_t index, bool by_name) {
     return false;
 }
 
+static bool is_ended_by_fault(const struct run *run, const struct unchecked_claim *claim) {
+    return claims_find_uncovered(run, check_find(claim->name), claim->system) != NULL;
+}
+
 static void add_claims(const struct run *run, bool are_excused, bool has_reasons, struct text *out) {
     const char *joint = "";
     for (uint32_t i = 0; i < run->unchecked_count; i++) {
         if (run->unchecked[i].is_excused != are_excused || repeats(run, i, false)) {
             continue;
         }
-        text_add(out, "%s%s", joint, run->unchecked[i].name);
+        const bool has_reason = has_reasons || is_ended_by_fault(run, &run->unchecked[i]);
+        text_add(out, "%s%s", has_reason && joint[0] != '\0' ? "; " : joint, run->unchecked[i].name);
         for (uint32_t k = i + 1; k < run->unchecked_count; k++) {
             if (text_is_same(run->unchecked[k].why, run->unchecked[i].why) && !repeats(run, k, true)) {
                 text_add(out, ", %s", run->unchecked[k].name);
             }
         }
-        if (has_reasons) {
+        if (has_reason) {
             text_add(out, " (%s)", run->unchecked[i].why);
         }
-        joint = has_reasons ? "; " : ", ";
+        joint = has_reason ? "; " : ", ";
     }
 }
 

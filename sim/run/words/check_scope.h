@@ -12,7 +12,8 @@ void check_scope_add_systems(const struct run *run, struct text *out);
 uint32_t check_scope_count_excused(const struct run *run);
 void check_scope_add_excused(const struct run *run, struct text *out); /* "linearizable (violated, but ...)" */
 
-/* "expiry, exactly-once (no chance to fail); progress (...)": the other entries, by their reasons. */
+/* "expiry, exactly-once (no chance to fail); progress (...)": the other entries, by their reasons. A claim that
+ * a fault has ended always gets its reason. */
 void check_scope_add_unchecked(const struct run *run, bool has_reasons, struct text *out);
 
 #endif

@@ -37,22 +37,6 @@ static bool orders_by_clocks(const struct system_config *system) {
                         "timestamps=client|coordinator");
 }
 
-static bool has_crash(const struct scenario *scenario) {
-    for (uint32_t i = 0; i < scenario->fault_count; i++) {
-        if (scenario->faults[i].kind == FAULT_CRASH) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* An asynchronous leader, a write quorum of one, or many leaders that resolve conflicts later. */
-static bool replicates_later(const struct system_config *system) {
-    const struct traits traits = {.model = system->model, .params = system->params};
-    return system->nodes > 1 && (traits_apply(&traits, "replication=async") || traits_apply(&traits, "w=1") ||
-                                 traits_parameter(system->model, "conflicts") != NULL);
-}
-
 /* Flexible Paxos: the two quorums must overlap, so a small one for writes means a large one for elections. */
 static uint32_t flexible_electing_quorum(const struct system_config *system) {
     const uint32_t phase1 = (uint32_t)traits_integer(system, "phase1_quorum"),
@@ -234,7 +218,7 @@ struct choice_row *choice_add_row(struct choice *choice, const char *name, const
         add_stores(choice, row, scenario, system);
         row->staleness_bound_s = (double)trait_staleness_bound(scenario->systems, system) / 1e9;
         row->orders_by_clocks = orders_by_clocks(system);
-        row->risks_last_writes = replicates_later(system) && has_crash(scenario);
+        row->risks_last_writes = claimed_risks_last_writes(scenario, system);
         row->electing_quorum = flexible_electing_quorum(system);
         if (scenario->workloads[0].policy.route == ROUTE_NEAREST &&
             scenario->workloads[0].policy.retries.timeout != SIM_NEVER) {

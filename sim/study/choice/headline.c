@@ -301,6 +301,39 @@ static struct phrase faults_words(const struct choice *choice) {
     return count == 2 ? phrase_of("through both faults") : phrase_of("through all %u faults", count);
 }
 
+static double longest_pause(const struct choice *choice, const struct choice_row *row) {
+    const uint32_t judged = choice_first_late(choice);
+    double pause_s = 0;
+    for (uint32_t period = 1; period < judged; period++) {
+        pause_s = fmax(pause_s, choice_pause(row, period));
+    }
+    return pause_s;
+}
+
+/* One figure for all designs would hide that some stop for long, and the others do not. "": none stands out. */
+static struct phrase long_pause_words(const struct contest *servers, double longest_s) {
+    const double long_s = 10, far_less = 0.25;
+    const struct choice_row *last = NULL;
+    uint32_t count = 0;
+    double others_s = 0;
+    for (uint32_t i = 0; i < servers->count; i++) {
+        const double own_s = longest_pause(servers->choice, servers->rows[i]);
+        if (own_s > far_less * longest_s) {
+            last = servers->rows[i];
+            count++;
+        } else {
+            others_s = fmax(others_s, own_s);
+        }
+    }
+    if (longest_s < long_s || last == NULL || count == servers->count) {
+        return (struct phrase){""};
+    }
+    const struct phrase who = count == 1 ? phrase_of("“%s”", last->name.text) : phrase_of("%u of them", count);
+    const struct phrase stop =
+        phrase_fill(", but {*} first {stops|stop} for up to {}", phrase_seconds(longest_s).text, count == 1, who.text);
+    return others_s > 0 ? phrase_of("%s; no other pause exceeds %s", stop.text, phrase_seconds(others_s).text) : stop;
+}
+
 /* What the designs that keep serving pay for it; "": nothing. */
 static struct phrase price_words(const struct contest *servers) {
     const struct choice *choice = servers->choice;
@@ -309,10 +342,9 @@ static struct phrase price_words(const struct contest *servers) {
     double pause_s = 0, failed = 0, failing_s = 0;
     for (uint32_t i = 0; i < servers->count; i++) {
         const struct choice_row *row = servers->rows[i];
-        double own_s = 0;
+        const double own_s = longest_pause(choice, row);
         bool lasts = false;
         for (uint32_t period = 1; period < judged; period++) {
-            own_s = fmax(own_s, choice_pause(row, period));
             failing_s =
                 fmax(failing_s, choice_worst_failed(choice, &row->periods[period]) * choice->periods[period].length_s);
             lasts = lasts || isinf(row->periods[period].recovery_s);
@@ -325,6 +357,10 @@ static struct phrase price_words(const struct contest *servers) {
     }
     /* A pause is one of all regions. It would hide one region that fails for ten times as long. */
     if (pausing > 0 && failing_s < 10 * pause_s) {
+        const struct phrase outlier = long_pause_words(servers, pause_s);
+        if (outlier.text[0] != '\0') {
+            return outlier;
+        }
         const struct phrase who = pausing < servers->count ? phrase_of(", %u of them", pausing) : phrase_of(",");
         return phrase_of("%s after a pause of %s%s", who.text,
                          pausing > 1 || servers->rows[0]->runs > 1 ? "up to " : "", phrase_seconds(pause_s).text);

@@ -1,5 +1,6 @@
 #include "sim/study/choice/trials.h"
 
+#include "sim/run/lack.h"
 #include "sim/scenario/regions.h"
 #include "sim/study/choice/home_candidates.h"
 #include "sim/study/choice/placements.h"
@@ -150,7 +151,8 @@ static double run_once(const struct search_problem *problem, struct scenario *sc
     struct run *run = with_label ? cells_execute(scenario, &options, &problem->setting, &figures->cells)
                                  : run_execute(scenario, &options);
     const struct expectation *hollow = find_hollow_goal(problem, run);
-    double miss = (run->verdict == VERDICT_HOLDS ? 0 : miss_of(run)) + (hollow != NULL);
+    const bool misses_nothing = run->verdict == VERDICT_HOLDS || lack_of_run(run) != NULL; /* it has no goals */
+    double miss = (misses_nothing ? 0 : miss_of(run)) + (hollow != NULL);
     for (uint32_t i = 0;
          i < run->expectation_count && i < 64 && run->expectation_count == problem->sample->expectation_count; i++) {
         result->missed_goals |= (uint64_t)(run->expectations[i].verdict != VERDICT_HOLDS) << i;
