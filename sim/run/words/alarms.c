@@ -119,23 +119,25 @@ static bool add_hidden_failures(struct alarms *alarms, const struct run *run, co
     if (!is_uptime && !text_has_word("mttr mtbf", name) && (outage == NULL || !goal->has_high || goal->has_low)) {
         return false;
     }
-    const bool is_of_kind = outage != NULL && outage > name;
-    const int prefix = (int)((is_of_kind ? outage : name) - goal->subject);
-    const struct phrase share = phrase_of("%.*s%s", prefix, goal->subject, is_of_kind ? "availability" : "nines"),
-                        total = phrase_of("%.*soutage.total", prefix, goal->subject);
-    double value, outage_s;
+    const int owner = (int)(name - goal->subject), kind = outage != NULL ? (int)(outage - name) : 0; /* lengths */
+    const struct phrase share = phrase_of("%.*s%s", owner + kind, goal->subject, kind > 0 ? "availability" : "nines");
+    double value, outage_s, of_kind_s;
     if (!measures_value(run->measures, share.text, window, &value) ||
-        !measures_value(run->measures, total.text, window, &outage_s)) {
+        !measures_value(run->measures, phrase_of("%.*soutage.total", owner, goal->subject).text, window, &outage_s)) {
         return false;
     }
-    const double failed = is_of_kind ? 1 - value : pow(10, -value);
+    if (kind > 0 && measures_value(run->measures, goal->subject, window, &of_kind_s)) {
+        outage_s = fmax(outage_s, of_kind_s);
+    }
+    const double failed = kind > 0 ? 1 - value : pow(10, -value);
     const double hidden = failed - outage_s / ((double)window_length(window) / SIM_SECOND);
     const double noticeable = 0.01; /* an outage and its failures differ a little by chance */
     if (is_uptime ? hidden <= noticeable || 1 - failed >= goal->low : hidden <= alarming_failures) {
         return false;
     }
-    add(alarms, phrase_of("%s of the requests fail, which %s does not show: it counts only times in which all fail",
-                          phrase_share(failed).text, goal->subject));
+    add(alarms, phrase_of("%s of %s requests fail, which %s does not show: it counts only times in which all fail",
+                          phrase_share(failed).text, kind > 0 ? phrase_of("the %.*s", kind - 1, name).text : "the",
+                          goal->subject));
     return true;
 }
 
