@@ -3,6 +3,7 @@
 #include "sim/measure/evidence.h"
 #include "sim/measure/time/interval.h"
 #include "sim/run/claimed.h"
+#include "sim/run/claims.h"
 #include "sim/run/cut_off_doubt.h"
 #include "sim/run/retrial.h"
 #include "sim/run/words/course.h"
@@ -35,6 +36,17 @@ static void add_excused_claims(struct alarms *alarms, const struct run *run) {
         add(alarms, phrase_fill("the {claim|claims} {} {is|are} violated with an excuse", names.bytes, count == 1, ""));
     }
     text_free(&names);
+}
+
+/* Without expectations, the verdict of a run rests on its claims. */
+static void add_too_large(struct alarms *alarms, const struct run *run) {
+    for (uint32_t i = 0; i < run->unchecked_count && run->scenario->expectation_count == 0; i++) {
+        const struct check *check = check_find(run->unchecked[i].name);
+        if (!check->is_always && !claims_can_afford(run, check)) {
+            add(alarms, phrase_of("a run of this size tests %s only if \"expect\" names it", check->name));
+            return;
+        }
+    }
 }
 
 static bool passes_as_durable(const struct run *run) {
@@ -225,6 +237,7 @@ struct alarms alarms_of(const struct run *run, const char *growth) {
     add_lost_writes(&alarms, run);
     add_idle_faults(&alarms, run);
     add_excused_claims(&alarms, run);
+    add_too_large(&alarms, run);
     if (alarms_is_faded_find(run)) {
         add(&alarms, phrase_of("it failed when a hunt saved it"));
     }
