@@ -43,6 +43,7 @@ struct hunt {
     struct hunt_result *result;
     struct batch *batches;         /* the batches of this round, in seed order */
     uint64_t batch_count, settled; /* all batches before index `settled` are done */
+    uint64_t simulated_ms;
     double started;
     bool is_stopped;
     bool is_told[HUNT_MOST_FINDINGS]; /* `found` was called for the finding */
@@ -258,7 +259,9 @@ static void record_seed(struct hunt *hunt, const struct seed_report *report) {
     struct hunt_progress *totals = &hunt->result->totals;
     totals->runs++;
     totals->events += report->trial.events;
-    totals->simulated_s += (double)report->trial.ended / 1e9;
+    /* Seeds end in any order, and a sum of whole numbers does not depend on it. */
+    hunt->simulated_ms += (uint64_t)(report->trial.ended / SIM_MILLISECOND);
+    totals->simulated_s = (double)hunt->simulated_ms / 1e3;
     count_goals(hunt->result, report->trial.goals_judged);
     check_set_join(&hunt->result->checks_judged, &report->trial.checks_judged);
     hunt_coverage_add(&hunt->result->reached, &report->trial.reached, report->drawn);
