@@ -3,6 +3,7 @@
  * A configured fault has occurrences. Each occurrence resolves its targets when it begins, and keeps them until it
  * ends. It also counts what it changed, because a test whose faults touch nothing proves nothing. */
 #include "sim/base/hash.h"
+#include "sim/base/text.h"
 #include "sim/machine/application.h"
 #include "sim/machine/internal.h"
 
@@ -306,7 +307,7 @@ void faults_see_arrival(struct cluster *cluster, const struct packet *packet, no
         if (!state->is_waiting || awaited == NULL || state->is_triggered || fault_gives_up(cluster, i)) {
             continue;
         }
-        if (strcmp(awaited, cluster->type_names[packet->type]) == 0) {
+        if (text_is_same(awaited, cluster->type_names[packet->type])) {
             fault_trigger(cluster, i, packet->from, to);
         }
     }

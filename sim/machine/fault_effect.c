@@ -2,6 +2,7 @@
 #include "sim/machine/fault_effect.h"
 
 #include "sim/base/hash.h"
+#include "sim/base/text.h"
 
 #include <string.h>
 
@@ -297,7 +298,7 @@ bool drop_stops(struct cluster *cluster, struct active_fault *active, const stru
                 bool at_send) {
     const struct fault_config *config = active->config;
     (void)to;
-    if (!at_send || (config->message != NULL && strcmp(config->message, cluster->type_names[packet->type]) != 0)) {
+    if (!at_send || (config->message != NULL && !text_is_same(config->message, cluster->type_names[packet->type]))) {
         return false;
     }
     struct draw draw = draw_at(world_key(cluster->world, active->draw_key), active->draws++);

@@ -79,7 +79,10 @@ enum operations_needed run_operations_needed(const struct run *run) {
     return needs_all ? NEEDS_ALL : needs_reads ? NEEDS_READS : NEEDS_WRITES;
 }
 
+/* The earlier checks may move. */
 static struct run_check *add_check(struct run *run, const struct check *check, uint32_t system, uint16_t workload) {
+    run->checks = arena_array_reserve(world_state(run->world), run->checks, run->check_count, &run->check_capacity,
+                                      sizeof *run->checks);
     struct run_check *added = &run->checks[run->check_count++];
     bool is_shared = check->owner == CHECK_OF_DATA && workload != UINT16_MAX && run->data.is_shared[workload];
     *added = (struct run_check){.name = check->name,
@@ -407,7 +410,6 @@ static void judge_checks(struct run *run) {
     for (const struct check *check = checks; check->name != NULL; check++) {
         most += count_owners(run, check) + 1;
     }
-    run->checks = arena_alloc(world_state(run->world), most * sizeof *run->checks);
     run->unchecked = arena_alloc(world_state(run->world), most * sizeof *run->unchecked);
     for (int evidence = 0; evidence < CHECK_EVIDENCE_COUNT; evidence++) {
         for (int owner = 0; owner < CHECK_OWNER_COUNT; owner++) {

@@ -84,7 +84,7 @@ struct run {
     struct measures *measures;
     struct states *states;
     struct run_check *checks;
-    uint32_t check_count;
+    uint32_t check_count, check_capacity;
     struct unchecked_claim *unchecked;
     uint32_t unchecked_count;
     struct run_expectation *expectations;

@@ -50,6 +50,15 @@ const struct common_name *common_name_of(const char *model, const char *own) {
     return NULL;
 }
 
+const char *common_name_own(const char *model, const char *name) {
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        if (text_is_same(names[i].name, name) && text_is_same(names[i].model, model)) {
+            return names[i].own;
+        }
+    }
+    return name;
+}
+
 const cJSON *common_name_given(const cJSON *params, const char *model, const char *own) {
     const cJSON *given = json_get(params, own);
     const struct common_name *common = given == NULL ? common_name_of(model, own) : NULL;

@@ -20,6 +20,7 @@ struct common_name {
 };
 
 const struct common_name *common_name_of(const char *model, const char *own); /* NULL: the parameter has only one */
+const char *common_name_own(const char *model, const char *name); /* `name` itself, if the model has no other */
 
 /* The value that `params` gives to the parameter under either name; NULL: none. */
 const cJSON *common_name_given(const cJSON *params, const char *model, const char *own);

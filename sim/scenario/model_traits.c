@@ -18,9 +18,9 @@ static const struct model_trait usual_traits[] = {
     {TRAIT_NONE, NULL, NULL}};
 
 const struct parameter *traits_parameter(const struct model *model, const char *name) {
+    const char *own = common_name_own(model->name, name);
     for (const struct parameter *it = model->parameters; it != NULL && it->name != NULL; it++) {
-        const struct common_name *common = common_name_of(model->name, it->name);
-        if (strcmp(it->name, name) == 0 || (common != NULL && strcmp(common->name, name) == 0)) {
+        if (text_is_same(it->name, name) || text_is_same(it->name, own)) {
             return it;
         }
     }

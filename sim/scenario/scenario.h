@@ -152,7 +152,8 @@ struct scenario_options {
     sim_time change_at;
     bool has_seed; /* replaces the file's seed */
     uint64_t seed;
-    bool is_draft; /* the caller only looks at the settings: the scenario gets no `resolved` and no `warnings` */
+    bool is_draft;    /* the caller only looks at the settings: the scenario gets no `resolved` and no `warnings` */
+    bool is_resolved; /* for scenario_of_tree: the tree has no "extends", "let", "designs" or aliases */
     /* One of the file's "designs". NULL: the one that "design=NAME" among `sets` names, or else the first. */
     const char *design;
     const struct cJSON *designs; /* replaces the file's "designs"; NULL: they stay */

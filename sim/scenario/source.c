@@ -171,12 +171,12 @@ static void forget_places(cJSON *item) {
     }
 }
 
-bool source_load_tree(struct source *source, const char *path, const cJSON *root) {
+bool source_load_tree(struct source *source, const char *path, const cJSON *root, bool is_resolved) {
     cJSON *tree = cJSON_Duplicate(root, true);
     if (tree != NULL) {
         forget_places(tree);
         const uint32_t file = problems_add_file(&source->problems, path, false);
-        source->tree = complete(source, tree, file, &(struct chain){NULL, path, path, 1});
+        source->tree = is_resolved ? tree : complete(source, tree, file, &(struct chain){NULL, path, path, 1});
     }
     return source->tree != NULL;
 }
@@ -328,7 +328,9 @@ bool source_apply_let(struct source *source) {
         }
         lets.path[0] = '\0';
         substitute(&lets, source->tree);
-        alias_replace_keys(source, source->tree); /* in values of "let" and --set */
+        if (values != NULL || source->designs != NULL || source->problems.file_count > 1) {
+            alias_replace_keys(source, source->tree); /* in values of "let", designs and --set */
+        }
     }
     cJSON_Delete(values);
     return source->problems.count == before;

@@ -38,7 +38,7 @@ const char *source_path(struct source *source, const char *file, const char *pat
 /* Each function returns false if it added problems. */
 bool source_load(struct source *source, const char *path, const char *text, size_t length);
 /* The same for a copy of a tree. Its problems have no line and column. */
-bool source_load_tree(struct source *source, const char *path, const cJSON *root);
+bool source_load_tree(struct source *source, const char *path, const cJSON *root, bool is_resolved);
 bool source_apply_set(struct source *source, const char *option, const char *setting); /* "--set", "path=value" */
 /* Applies "path=value" from the time `from` on. The setting must be one that may change during a run. "faults=[...]"
  * adds to the existing faults. */

@@ -107,7 +107,7 @@ value_id datum_value(struct document *document, const struct datum *datum) {
 const struct datum *datum_get(const struct document *document, const struct datum *map, const char *name) {
     for (uint32_t i = 0; i + 1 < map->count; i += 2) {
         const char *key = datum_name(document, datum_at(document, map, i));
-        if (key != NULL && strcmp(key, name) == 0) {
+        if (key != NULL && text_is_same(key, name)) {
             return datum_at(document, map, i + 1);
         }
     }

@@ -96,8 +96,12 @@ value_id values_add(struct values *values, enum value_kind kind, const char *tex
 }
 
 value_id values_add_integer(struct values *values, int64_t integer) {
-    char text[TEXT_INTEGER_BYTES];
-    return values_add(values, VALUE_KIND_INTEGER, text, text_write_signed(text, integer));
+    value_id *recent = &values->recent[(uint8_t)integer];
+    if (*recent == VALUE_NIL || values->items[*recent].integer != integer) {
+        char text[TEXT_INTEGER_BYTES];
+        *recent = values_add(values, VALUE_KIND_INTEGER, text, text_write_signed(text, integer));
+    }
+    return *recent;
 }
 
 const char *values_text(const struct values *values, value_id value) {

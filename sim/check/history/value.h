@@ -39,6 +39,7 @@ struct values {
     struct value_texts *texts; /* blocks, the newest first */
     uint32_t *buckets;         /* open addressing: number + 1, or 0 */
     uint32_t bucket_count;
+    value_id recent[256]; /* what values_add_integer returned last, by the lowest byte of its integer */
 };
 
 void values_init(struct values *values); /* contains only nil */

@@ -240,8 +240,11 @@ static struct scenario *read_drawn(const struct swarm *swarm, bool is_draft, str
     if (options->model == NULL) {
         guesses_keep_unchanged(swarm->root, options->scenario);
     }
-    const struct scenario_options reading = {
-        .models = options->models, .sets = settings, .set_count = count, .is_draft = is_draft};
+    const struct scenario_options reading = {.models = options->models,
+                                             .sets = settings,
+                                             .set_count = count,
+                                             .is_draft = is_draft,
+                                             .is_resolved = options->model != NULL};
     const char *path = options->scenario_path != NULL ? options->scenario_path : "drawn.json";
     struct scenario *scenario = scenario_of_tree(swarm->root, path, &reading);
     if (scenario == NULL && swarm->attempt + 1 == SWARM_MOST_ATTEMPTS) {
@@ -298,6 +301,20 @@ static void draw_fault_schedule(struct swarm *swarm, const struct scenario *draf
     }
 }
 
+/* Nothing that is drawn later depends on single arrivals, and a workload can have hundreds. So a draft has the first.
+ */
+static struct scenario *read_draft(const struct swarm *swarm, struct text *errors) {
+    const cJSON *arrivals = json_get(json_get(swarm->root, "workload"), "besides");
+    if (!cJSON_IsArray(arrivals) || arrivals->child == NULL) {
+        return read_drawn(swarm, true, errors);
+    }
+    cJSON *first = arrivals->child, *others = first->next;
+    first->next = NULL;
+    struct scenario *draft = read_drawn(swarm, true, errors);
+    first->next = others;
+    return draft;
+}
+
 static struct scenario *attempt(struct swarm *swarm, struct text *errors) {
     const struct swarm_options *options = swarm->options;
     swarm->root = options->model != NULL ? cJSON_CreateObject() : cJSON_Parse(options->scenario);
@@ -311,7 +328,7 @@ static struct scenario *attempt(struct swarm *swarm, struct text *errors) {
     } else {
         swarm_take_scenario(swarm, given);
     }
-    struct scenario *draft = read_drawn(swarm, true, errors), *scenario = NULL;
+    struct scenario *draft = read_draft(swarm, errors), *scenario = NULL;
     bool is_refitted =
         draft != NULL && options->model != NULL && (swarm_fit_value(swarm, draft) || swarm_fit_claim(swarm, draft));
     if (draft != NULL && !is_refitted && swarm_is_at_edge(swarm, draft) && swarm_has_claim(swarm, draft)) {

@@ -152,9 +152,9 @@ static void draw_drift_bound(struct swarm *swarm, const struct parameter *parame
 
 static void draw_parameter(const struct swarm *swarm, const struct parameter *parameter, bool is_hunted,
                            cJSON *params) {
-    char topic[80];
+    char topic[80] = "parameter ";
     uint32_t choices = 0;
-    snprintf(topic, sizeof topic, "parameter %s", parameter->name);
+    strncat(topic, parameter->name, sizeof topic - sizeof "parameter ");
     struct draw draw = swarm_topic(swarm, topic);
     switch (parameter->type) {
     case PARAM_DURATION:
