@@ -1,3 +1,4 @@
-model_libs += static_library('model_gossip', ['gossip.c', 'spread.c', 'store.c', 'swim.c', 'swim_health.c',
-  'swim_join.c', 'swim_members.c', 'swim_probe.c', 'swim_table.c'],
+sources = ['gossip.c', 'spread.c', 'store.c', 'swim.c', 'swim_health.c', 'swim_join.c', 'swim_members.c',
+  'swim_probe.c', 'swim_table.c']
+model_libs += static_library('model_gossip', is_joined ? run_command(join, sources, check: true).stdout().split('\n') : sources,
   include_directories: root_includes)

@@ -1,4 +1,4 @@
-command_args = [
+command_args += [
   '-DSPACELIKE_BUILD="@0@"'.format(get_option('buildtype')),
   '-DSPACELIKE_DATA="@0@"'.format(get_option('datadir') / 'spacelike'),
   '-DSPACELIKE_INCLUDE="@0@"'.format(get_option('includedir')),
@@ -137,7 +137,6 @@ command_sources = [
   'view/view_choice.c',
   'view/view_many.c',
   'view/view_run.c',
-  commit,
 ]
 command_symbols = []
 foreach name, source : commands
@@ -146,12 +145,12 @@ foreach name, source : commands
     command_sources += source
   endif
 endforeach
-command_sources += configure_file(input: 'about/commands.c.in', output: 'commands.c',
+command_table = configure_file(input: 'about/commands.c.in', output: 'commands.c',
   configuration: {'DECLARATIONS': ', '.join(command_symbols), 'ADDRESSES': '&' + ', &'.join(command_symbols)})
 # The npm package has the same command line in a module, without the code that starts other programs, loads libraries or
 # opens windows.
 if is_web
-  command_lib = static_library('command', command_sources + ['wasi/inflate.c', 'wasi/plugin.c',
+  command_lib = static_library('command', commit, command_table, command_sources + ['wasi/inflate.c', 'wasi/plugin.c',
     'wasi/program.c', 'wasi/terminal_stream.c'], c_args: command_args, dependencies: [simulator, models, viz, cjson], build_by_default: false)
   subdir_done()
 endif
@@ -188,7 +187,8 @@ command_sources += [
 # The tables of sanitizers are full of pointers. If these need no relocation, the program starts in half the time.
 fixed_address = get_option('b_sanitize') == 'none' ? [] : cc.get_supported_link_arguments('-no-pie')
 spacelike = executable('spacelike',
-  command_sources,
+  is_joined ? run_command(join, command_sources, check: true).stdout().split('\n') : command_sources,
+  commit, command_table,
   c_args: command_args,
   # The program exports only the functions of spacelike.h, so that a plug-in's names cannot clash with ours.
   link_args: path_link_args + fixed_address + ['-Wl,--dynamic-list=' + meson.project_source_root() / 'sim/spacelike.list', '-Wl,--disable-new-dtags'],

@@ -1,6 +1,7 @@
 # Real programs in simulated time need Linux on x86-64. In a web page, they are JavaScript.
 has_processes = host_machine.system() == 'linux' and host_machine.cpu_family() == 'x86_64'
 process_sources = ['packets/capture.c', 'commands/commands.c', 'replay/input_log.c', 'replay/determinism.c', 'replay/last_words.c', 'host.c', 'machine/machine.c']
+process_made = []
 if is_web
   process_page_lib = static_library('process_page', ['web/folder.c', 'web/process.c', 'no_host.c'], include_directories: root_includes)
   process_package_lib = static_library('process_package', ['absent.c', 'machine/folder.c', 'no_host.c'], include_directories: root_includes,
@@ -13,7 +14,7 @@ elif has_processes
   # This program runs inside images, so it takes no library, and none of the build's options.
   ready_probe = custom_target('ready_probe', input: 'machine/ready_probe.c', output: 'ready_probe',
     command: [cc.cmd_array(), '-Os', '-s', '-static', '-nostdlib', '-ffreestanding', '-fno-stack-protector', '@INPUT@', '-o', '@OUTPUT@'])
-  process_sources += custom_target('ready_probe_bytes', input: ready_probe, output: 'ready_probe_bytes.c', capture: true,
+  process_made += custom_target('ready_probe_bytes', input: ready_probe, output: 'ready_probe_bytes.c', capture: true,
     command: [find_program('machine/embed'), 'ready_probe', '@INPUT@'])
 
   process_sources += ['tracer/clock.c', 'tracer/core.c', 'tracer/counter.c', 'tracer/filter.c', 'tracer/line_file.c',
@@ -41,5 +42,6 @@ if libarchive.found() and nettle.found()
 else
   process_sources += 'image/absent.c'
 endif
-process_lib = static_library('process', process_sources, include_directories: root_includes, dependencies: image_libraries)
+process_lib = static_library('process', is_joined ? run_command(join, process_sources, check: true).stdout().split('\n') : process_sources,
+  process_made, include_directories: root_includes, dependencies: image_libraries)
 processes = declare_dependency(link_with: process_lib, dependencies: base)

@@ -66,5 +66,6 @@ if is_web
 else
   study_sources += many_sources + ['sweep/store_files.c']
 endif
-study_lib = static_library('study', study_sources, c_args: small_args, include_directories: root_includes, dependencies: [cjson, sqlite])
+study_lib = static_library('study', is_joined ? run_command(join, study_sources, check: true).stdout().split('\n') : study_sources,
+  c_args: small_args, include_directories: root_includes, dependencies: [cjson, sqlite])
 studies = declare_dependency(link_with: study_lib, dependencies: [host, exports, sqlite])

@@ -12,7 +12,9 @@ meson.override_dependency('pangocairo', dynload_drawing)
 
 sdl_headers = dependency('sdl2', method: 'pkg-config', required: get_option('window'))
 if sdl_headers.found()
-  sdl_headers = sdl_headers.partial_dependency(compile_args: true, includes: true)
+  # SDL.h would include the processor's vector functions, which take a second to read.
+  sdl_headers = declare_dependency(compile_args: '-DSDL_DISABLE_IMMINTRIN_H',
+    dependencies: sdl_headers.partial_dependency(compile_args: true, includes: true))
   dynload_sdl = static_library('dynload_sdl', 'sdl.c', include_directories: root_includes, dependencies: sdl_headers)
   meson.override_dependency('sdl2', declare_dependency(link_with: [dynload_sdl, dynload_lib], dependencies: sdl_headers))
 endif
