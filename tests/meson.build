@@ -92,8 +92,12 @@ wars_lib = static_library('wars', 'models/wars.c', include_directories: root_inc
 wars = declare_dependency(link_with: wars_lib, dependencies: gsl)
 
 # These take too long for tests/run. .ci/run has them, and tests/run --full has them in its other builds too.
-slow = ['viz/race/test_race', 'viz/window/test_player', 'statistics/test_theory', 'command/base/pairs', 'command/bench/figures', 'command/interrupted',
-  'command/sweep/rare', 'command/test/green', 'scenario/schema']
+slow = ['check/recorded/recorded_objects', 'check/three_runs', 'command/base/pairs', 'command/base/unfinished', 'command/bench/figures',
+  'command/hunt/designs', 'command/interrupted', 'command/run/operators', 'command/run/traces', 'command/run/verdicts',
+  'command/sweep/choosing', 'command/sweep/rare', 'command/sweep/searching', 'command/test/green', 'models/at_rest',
+  'models/deployed_designs', 'models/parameters', 'models/products', 'models/products_over_regions', 'models/service/schedules',
+  'models/test_pbs', 'scenario/edit/test_edit', 'scenario/schema', 'search/hunt/test_swarm', 'statistics/test_theory', 'viz/race/test_race',
+  'viz/window/test_player', 'viz/window/test_staging']
 
 # One executable per file; it prints TAP (tests/check_main.h). A suite names the smallest size that runs a test: 'quick'
 # for tests/run, 'strict' for .ci/run, 'full' for tests/run --full.
@@ -452,7 +456,7 @@ test('models-test_pbs_table', test_pbs_table, protocol: 'tap', suite: 'full',
 test_scenarios = executable('viz_pictures_test_scenarios', 'viz/pictures/test_scenarios.c', dependencies: [made_facts, models])
 pictured = files('../scenarios/raft/leader-partition.json', '../scenarios/raft/vote-not-durable.json',
   '../scenarios/raft/five-regions.json', '../scenarios/raft/rolling-restart.json', '../scenarios/station/md1.json')
-test('viz-scenarios', test_scenarios, args: pictured, protocol: 'tap', suite: 'quick')
+test('viz-scenarios', test_scenarios, args: pictured, protocol: 'tap', suite: 'slow')
 # Scenarios in folders that are added later are included.
 foreach part : range(1, 5)
   test('viz-scenarios-all-part@0@'.format(part), test_scenarios, protocol: 'tap', suite: 'full',
@@ -464,7 +468,7 @@ audit_shown = executable('runs_audit_shown', 'runs/audit/shown.c', dependencies:
 test('runs-misleading', find_program('runs/misleading'), args: spacelike, protocol: 'tap', suite: 'quick')
 test('runs-cut_off', find_program('runs/cut_off'), args: spacelike, protocol: 'tap', suite: 'quick')
 foreach name : ['one_verdict', 'what_must_not_matter']
-  test('runs-' + name, find_program('runs/unusual' / name), args: [spacelike, '30'], protocol: 'tap', suite: 'quick')
+  test('runs-' + name, find_program('runs/unusual' / name), args: [spacelike, '30'], protocol: 'tap', suite: 'slow')
   test('runs-' + name + '-all', find_program('runs/unusual' / name), args: [spacelike, '500'], protocol: 'tap', suite: 'full')
 endforeach
 test('runs-audit', find_program('runs/audit/audit'), args: [spacelike, audit_shown, '1-20'], protocol: 'tap', suite: 'quick')
@@ -473,7 +477,7 @@ test('runs-audit-no_copy', find_program('runs/audit/audit'), args: [spacelike, a
 test('runs-audit-all', find_program('runs/audit/audit'), args: [spacelike, audit_shown, '1-500'], protocol: 'tap', suite: 'full')
 
 # The table of compare, against the operations of generated files with designs.
-test('runs-audit-table', find_program('runs/audit/table'), args: [spacelike, '1-4'], protocol: 'tap', suite: 'quick')
+test('runs-audit-table', find_program('runs/audit/table'), args: [spacelike, '1-4'], protocol: 'tap', suite: 'slow')
 test('runs-audit-table-all', find_program('runs/audit/table'), args: [spacelike, '1-120'], protocol: 'tap', suite: 'full')
 
 # The event queue compared with its reference.
@@ -627,11 +631,12 @@ test('process-program_verdicts', find_program('process/program_verdicts'), args:
 foreach name : ['network', 'sockets', 'disk', 'calls']
   test('process-server_' + name, find_program('process/server_' + name), args: spacelike, protocol: 'tap', suite: 'quick')
 endforeach
-test('process-server_application', find_program('process/server_application'), args: spacelike, protocol: 'tap', suite: 'quick')
+test('process-server_application', find_program('process/server_application'), args: spacelike, protocol: 'tap', suite: 'slow')
 foreach name : ['image_files', 'image_nodes', 'image_container']
-  test('process-' + name, find_program('process' / name), args: spacelike, protocol: 'tap', suite: 'quick')
+  test('process-' + name, find_program('process' / name), args: spacelike, protocol: 'tap',
+    suite: name == 'image_nodes' ? 'slow' : 'quick')
 endforeach
-test('process-server_linux', find_program('process/server_linux'), args: spacelike, protocol: 'tap', suite: 'quick')
+test('process-server_linux', find_program('process/server_linux'), args: spacelike, protocol: 'tap', suite: 'slow')
 foreach part : [
   ['python-part', 'strict', 'python test_select test_epoll test_fcntl test_time test_mmap test_os test_posix'],
   ['python-sockets', 'full', 'python test_poll test_selectors test_socket test_httpservers test_ssl'],
@@ -772,7 +777,8 @@ test('study-stored_baseline', find_program('study/baseline/stored_baseline'), ar
 
 # Every scenario meets its expectations: with its own seed, and with twenty seeds in the full suite.
 test('study-capacity', find_program('study/capacity/capacity'), args: spacelike, protocol: 'tap', suite: 'strict')
-test('scenarios', find_program('runs/own_seeds'), args: spacelike, protocol: 'tap', suite: 'quick', priority: 15)
+test('scenarios', find_program('runs/own_seeds'), args: [spacelike, 'short'], protocol: 'tap', suite: 'quick', priority: 15)
+test('scenarios-long', find_program('runs/own_seeds'), args: [spacelike, 'long'], protocol: 'tap', suite: 'slow', priority: 15)
 test('runs-stated_numbers', find_program('runs/stated_numbers'), protocol: 'tap', suite: 'quick')
 test('runs-stated_numbers-all', find_program('runs/stated_numbers'), args: spacelike, protocol: 'tap', suite: 'full')
 test('runs-answers', find_program('runs/answers'), args: spacelike, protocol: 'tap', suite: 'quick')
