@@ -81,6 +81,10 @@ enum exit_status failing_doubt(const char *command, const struct trial *trial) {
                 trial->open_why);
         return EXIT_INCONCLUSIVE;
     }
+    if (trial->is_untested) {
+        fprintf(stderr, "spacelike %s: no verdict, because no request succeeded\n", command);
+        return EXIT_INCONCLUSIVE;
+    }
     if (trial->lacks_chance) {
         fprintf(stderr, "spacelike %s: no verdict, because an expectation had no chance to fail; run says why\n",
                 command);

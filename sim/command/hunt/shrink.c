@@ -127,10 +127,9 @@ static void print_json(const struct scenario *scenario, const struct shrink_resu
     json_put_count(&json, "schema", 1);
     json_put_string(&json, "scenario", scenario->path);
     json_put_seed(&json, "seed", scenario->seed);
-    json_put_string(&json, "verdict",
-                    verdict_name(has_failed                      ? VERDICT_VIOLATED
-                                 : result->first.is_inconclusive ? VERDICT_INCONCLUSIVE
-                                                                 : VERDICT_HOLDS));
+    const bool is_open = result->first.is_inconclusive || result->first.lacks_chance || result->first.is_untested;
+    const enum verdict without_failure = is_open ? VERDICT_INCONCLUSIVE : VERDICT_HOLDS;
+    json_put_string(&json, "verdict", verdict_name(has_failed ? VERDICT_VIOLATED : without_failure));
     json_put_string(&json, "failure", has_failed ? result->fingerprint.text : NULL);
     json_put_string(&json, "file", path);
     put_size(&json, "before", &result->before);

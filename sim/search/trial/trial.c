@@ -9,6 +9,7 @@
 #include "sim/machine/outside.h"
 #include "sim/run/claimed.h"
 #include "sim/run/crash.h"
+#include "sim/run/lack.h"
 #include "sim/run/words/expectation.h"
 #include "sim/scenario/derive.h"
 #include "sim/search/trial/assertion_tally.h"
@@ -111,6 +112,7 @@ static struct trial try_run(const struct scenario *scenario, uint64_t checker_st
         }
     }
     trial.lacks_chance = run->verdict == VERDICT_INCONCLUSIVE;
+    trial.is_untested = lack_is_untested(run);
     note_programs(run, &trial);
     assertion_tally_keep(run->cluster);
     trial.goals_judged = goals_judged(run);
