@@ -11,7 +11,7 @@ from stored import COUNT, SHARE, TIME, Run, quantile, ratio, shown_range, shows,
 
 NODE = r"[\w-]+(?:/\d)?"
 FAULT = rf"((?:the leader |the region )?{NODE}(?: and {NODE})?|\d nodes(?: of kv)?) (is cut off|are cut off|crashes|is down)"
-WHEN = rf"(?: when {FAULT})?"
+WHEN = rf"(?: (?:when|after) {FAULT})?"  # "after": the fault need not be the cause
 RULES = []
 
 
@@ -40,16 +40,21 @@ def period_of(run, who, what):
     return 0, 0
 
 
-@rule(rf"(?<=stale)(?={WHEN} \({SHARE} without that\))")
-def stale_without(run, who, what, share):
-    """Runs the scenario without that fault. The rule consumes nothing, so that the rules below still see the fault."""
-    period = period_of(run, who, what)
+def run_without(run, period):
+    """Runs the scenario without the fault of that period."""
     others = [given for given, it in zip(run.scenario["faults"], run.faults) if (it.start, it.end) != period]
     with tempfile.TemporaryDirectory() as name:
         scenario, folder = run.scenario | {"faults": others}, Path(name)
         (folder / "scenario.json").write_text(json.dumps(scenario))
         program.run("run", folder / "scenario.json", "--out", folder)
-        calm = Run(scenario, folder)
+        return Run(scenario, folder)
+
+
+@rule(rf"(?<=stale)(?={WHEN} \({SHARE} without that\))")
+def stale_without(run, who, what, share):
+    """The rule consumes nothing, so that the rules below still see the fault."""
+    period = period_of(run, who, what)
+    calm = run_without(run, period)
     return shows(share, stale(calm.within(period)), stale(calm.within(calm.whole)))
 
 
@@ -79,7 +84,7 @@ def inner_calls(run, time, who, what, share, count):
     return shows(time, *period) and run.failed(period) > 0
 
 
-@rule(rf"at {TIME}, {NODE} (?:keeps {COUNT} hints?|recovers {COUNT} commands?)")
+@rule(rf"at {TIME}, {NODE} (?:(?:keeps|replays) {COUNT} hints?|recovers {COUNT} commands?)")
 def inner_work(run, time, hints, commands):
     """Nor is a model's own work. It needs a fault, and at most one piece for each attempt and other replica."""
     attempts = sum(1 + len(it.attempts) for it in run.operations)
@@ -91,7 +96,7 @@ def truncation(run, time, learners):
     return shown_range(time)[1] >= run.faults[0].start and int(learners) < run.scenario["systems"]["kv"]["nodes"]
 
 
-@rule(rf"(half|1%) of the requests take over {TIME}(?! when)")
+@rule(rf"(half|1%) of the requests take over {TIME}(?! when| after)")
 def slowness(run, part, time):
     return shows(time, quantile(run.within(run.whole), 50 if part.lower() == "half" else 99))
 
@@ -183,9 +188,14 @@ def fault_count(run, count):
     return int(count) == len(run.faults)
 
 
-@rule(rf"(?:when|while) {FAULT}")
+@rule(rf"(?:when|while|after) {FAULT}")
 def occasion(run, who, what):
     return period_of(run, who, what) != (0, 0)
+
+
+def is_to_blame(run, fault, period):
+    """An overloaded system fails as much without the fault. Then a headline should name the load, and not the fault."""
+    return run.failed(period) - run_without(run, (fault.start, fault.end)).failed(period) > 0.1
 
 
 def check_omissions(run, text, is_green):
@@ -196,13 +206,14 @@ def check_omissions(run, text, is_green):
         period = (fault.start, fault.end)
         is_alone = all(other is fault or other.end <= fault.start or other.start >= fault.end for other in run.faults)
         fails = run.failed(period) > 0.1 and any(not it.ok for it in run.within(period))
-        if fails and is_alone and ("cut off" if fault.kind == "partition" else "crashes") not in text:
+        if fails and is_alone and ("cut off" if fault.kind == "partition" else "crashes") not in text and is_to_blame(run, fault, period):
             yield f"it hides the failures of the {fault.kind}"
         if is_green and run.failed(period) + run.waiting(period) > 0.1:
             yield f"it is green in spite of the {fault.kind}"
     last = [it for it in ended if it.start > run.end - 3]
     if len(run.faults) == 1 and last and not any(it.ok for it in last) and any(it.ok for it in ended) and "does not recover" not in text:
-        yield "it hides that the system does not recover"
+        if is_to_blame(run, run.faults[0], (run.end - 3, run.end)):
+            yield "it hides that the system does not recover"
 
 
 def check_headline(run, text, is_green):
