@@ -16,7 +16,13 @@ async function said(words) {
 
 await trace(page);
 await box('api').locator('.port').click();
-await pick('a new database', 'Read a row');
+await page.getByRole('menuitem', { name: 'a new database' }).evaluate((/** @type {HTMLElement} */ item) => {
+    item.click();
+    /** @type {HTMLElement} */ (document.querySelector('[data-id="users:0"] .name')).click();
+});
+await appears(page, '.menu', 'Read a row');
+expect('an edit that ends after the next click does not take its panel', await panel.locator('h2').innerText(), 'Users');
+await pick('Read a row');
 await appears(page, '.label', 'read');
 for (const [id, action] of [['users:0', 'Add users in'], ['api', 'Add a server in'], ['db', 'Add a server in']]) {
     await box(id).locator('.name').click();

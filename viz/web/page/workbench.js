@@ -42,6 +42,7 @@ export class Workbench {
         this.places = places;
         /** @type {import('./panel.js').Subject} */
         this.subject = {};
+        this.choices = 0; /* how often the user has chosen a subject */
         /** @type {{finding: import('./shapes.js').Finding, design: object} | undefined} leads the headline until the next change */
         this.found = undefined;
         /** @type {unknown[]} what the headline was made from */
@@ -132,6 +133,7 @@ export class Workbench {
         if (this.session.outline) this.panel?.show(this.session.outline, subject);
         this.following.start(subject.followed?.steps ?? []);
         if (!isFocused) return;
+        this.choices++;
         this.places.panel?.querySelector('h2')?.focus({ preventScroll: true });
         this.reveal(subject.box);
     }
@@ -159,8 +161,7 @@ export class Workbench {
 
     /** @param {Edit} edit @param {number} [at] */
     async edit(edit, at) {
-        const arrows = new Set(this.diagram.arrows.keys()), edited = await this.session.edit(edit, at);
-        this.showEdited(edited);
+        const arrows = new Set(this.diagram.arrows.keys()), edited = await this.showEdited(this.session.edit(edit, at));
         const anchor = [...this.diagram.arrows].find(([id, { arrow }]) => !arrows.has(id) && arrow?.from === edit.from)?.[1].plus;
         this.ask(edited, anchor);
     }
@@ -169,21 +170,24 @@ export class Workbench {
     ask({ question, answers = [] }, arrow) {
         const pressed = /** @type {HTMLElement | null | undefined} */ (this.places.panel?.querySelector('button:focus'));
         const anchor = arrow ?? pressed ?? this.diagram.boxes.get(this.subject.box ?? '')?.name;
-        if (anchor && question) showMenu(anchor, question, answers, async answer => this.showEdited(await this.session.answer(answer)));
+        if (anchor && question) showMenu(anchor, question, answers, answer => this.showEdited(this.session.answer(answer)));
     }
 
-    /** @param {import('./session.js').Edited} edited */
-    showEdited({ said, select, error }) {
+    /** Selects what an edit has made, unless the user has chosen something else meanwhile. @param {Promise<import('./session.js').Edited>} editing */
+    async showEdited(editing) {
+        const { choices } = this, edited = await editing, { said, select, error } = edited;
         this.status?.say(error ?? said ?? '', error !== undefined);
+        if (choices !== this.choices) return edited;
         if (select && !isPhone()) this.choose(select === this.subject.box ? this.subject : { box: select });
         else if (this.subject.box === undefined) this.diagram.boxes.get(select ?? '')?.element.scrollIntoView({ block: 'nearest' });
+        return edited;
     }
 
     /** @param {Edit} edit of a field */
     async set(edit) {
-        const edited = await this.session.edit(edit), { said, select, error } = edited;
+        const { choices } = this, edited = await this.session.edit(edit), { said, select, error } = edited;
         if (error === undefined) this.status?.say(said ?? '');
-        if (select && select !== this.subject.box && this.subject.box !== undefined) this.choose({ box: select }); /* it has a new name */
+        if (choices === this.choices && select && select !== this.subject.box && this.subject.box !== undefined) this.choose({ box: select }); /* it has a new name */
         this.ask(edited);
         return error;
     }
