@@ -92,12 +92,13 @@ wars_lib = static_library('wars', 'models/wars.c', include_directories: root_inc
 wars = declare_dependency(link_with: wars_lib, dependencies: gsl)
 
 # These take too long for tests/run. .ci/run has them, and tests/run --full has them in its other builds too.
-slow = ['check/recorded/recorded_objects', 'check/three_runs', 'command/base/pairs', 'command/base/unfinished', 'command/bench/figures',
-  'command/hunt/designs', 'command/interrupted', 'command/run/operators', 'command/run/traces', 'command/run/verdicts',
-  'command/sweep/choosing', 'command/sweep/rare', 'command/sweep/searching', 'command/test/green', 'models/at_rest',
+slow = ['check/recorded/recorded_objects', 'check/three_runs', 'command/base/pairs', 'command/base/plugin', 'command/base/unfinished',
+  'command/bench/figures', 'command/hunt/designs', 'command/interrupted', 'command/run/operators', 'command/run/traces',
+  'command/run/verdicts', 'command/sweep/choosing', 'command/sweep/rare', 'command/sweep/searching', 'command/test/green', 'models/at_rest',
   'models/deployed_designs', 'models/parameters', 'models/products', 'models/products_over_regions', 'models/service/schedules',
-  'models/test_pbs', 'scenario/edit/test_edit', 'scenario/schema', 'search/hunt/test_swarm', 'statistics/test_theory', 'viz/race/test_race',
-  'viz/window/test_player', 'viz/window/test_staging']
+  'models/test_pbs', 'runs/test_futures', 'runs/test_lean', 'scenario/edit/test_edit', 'scenario/edit/test_walk', 'scenario/schema',
+  'search/hunt/test_swarm', 'statistics/test_theory', 'viz/pictures/test_pictures', 'viz/race/test_race', 'viz/window/test_player',
+  'viz/window/test_staging']
 
 # One executable per file; it prints TAP (tests/check_main.h). A suite names the smallest size that runs a test: 'quick'
 # for tests/run, 'strict' for .ci/run, 'full' for tests/run --full.
@@ -435,7 +436,7 @@ test('search-hunt-broken_rules-all', find_program('search/hunt/broken_rules'), a
 
 # Exploration of all event orders: its shortcuts must not miss any state. The full suite also has larger limits.
 test_explore = executable('search_test_explore', 'search/explore/test_explore.c', dependencies: [simulator, models, check_dep])
-test('search-explore-test_explore', test_explore, protocol: 'tap', suite: 'quick')
+test('search-explore-test_explore', test_explore, protocol: 'tap', suite: 'slow')
 test('search-explore-test_explore-wide', test_explore, protocol: 'tap', suite: 'full', env: {'EXPLORE_ALL': '1'})
 
 # The search for designs. The full suite compares it with running every candidate.
@@ -471,7 +472,7 @@ foreach name : ['one_verdict', 'what_must_not_matter']
   test('runs-' + name, find_program('runs/unusual' / name), args: [spacelike, '30'], protocol: 'tap', suite: 'slow')
   test('runs-' + name + '-all', find_program('runs/unusual' / name), args: [spacelike, '500'], protocol: 'tap', suite: 'full')
 endforeach
-test('runs-audit', find_program('runs/audit/audit'), args: [spacelike, audit_shown, '1-20'], protocol: 'tap', suite: 'quick')
+test('runs-audit', find_program('runs/audit/audit'), args: [spacelike, audit_shown, '1-20'], protocol: 'tap', suite: 'slow')
 # Here a side is only asked for keys of which it has no copy.
 test('runs-audit-no_copy', find_program('runs/audit/audit'), args: [spacelike, audit_shown, '1401-1401'], protocol: 'tap', suite: 'quick')
 test('runs-audit-all', find_program('runs/audit/audit'), args: [spacelike, audit_shown, '1-500'], protocol: 'tap', suite: 'full')
@@ -628,15 +629,16 @@ foreach kind : ['plug-in', 'program']
   test('check-classic_mistakes-@0@-all'.format(kind), classic_mistakes, args: [spacelike, kind, '--all'], protocol: 'tap', suite: 'full')
 endforeach
 test('process-program_verdicts', find_program('process/program_verdicts'), args: spacelike, protocol: 'tap', suite: 'quick')
-foreach name : ['network', 'sockets', 'disk', 'calls']
+foreach name : ['network', 'sockets', 'disk']
   test('process-server_' + name, find_program('process/server_' + name), args: spacelike, protocol: 'tap', suite: 'quick')
 endforeach
-test('process-server_application', find_program('process/server_application'), args: spacelike, protocol: 'tap', suite: 'slow')
+foreach name : ['application', 'calls', 'linux']
+  test('process-server_' + name, find_program('process/server_' + name), args: spacelike, protocol: 'tap', suite: 'slow')
+endforeach
 foreach name : ['image_files', 'image_nodes', 'image_container']
   test('process-' + name, find_program('process' / name), args: spacelike, protocol: 'tap',
     suite: name == 'image_nodes' ? 'slow' : 'quick')
 endforeach
-test('process-server_linux', find_program('process/server_linux'), args: spacelike, protocol: 'tap', suite: 'slow')
 foreach part : [
   ['python-part', 'strict', 'python test_select test_epoll test_fcntl test_time test_mmap test_os test_posix'],
   ['python-sockets', 'full', 'python test_poll test_selectors test_socket test_httpservers test_ssl'],
@@ -721,7 +723,7 @@ foreach name : ['evidence', 'levels', 'objects', 'random', 'rules']
 endforeach
 
 # A real window on a display of its own.
-test('viz-window', find_program('viz/window/real'), args: [spacelike, '--few'], protocol: 'tap', suite: 'quick')
+test('viz-window', find_program('viz/window/real'), args: [spacelike, '--few'], protocol: 'tap', suite: 'slow')
 test('viz-window-race', find_program('viz/window/race'), args: spacelike, protocol: 'tap', suite: 'slow')
 test('viz-window-all', find_program('viz/window/real'), args: spacelike, protocol: 'tap', suite: 'full')
 
