@@ -145,8 +145,11 @@ static void print_end(const struct scenario *scenario, const struct gameday *day
     const struct gameday_set *broken = gameday_first_broken(day);
     uint32_t least = broken != NULL && !broken->is_whole ? broken->size : UINT32_MAX;
     if (broken == NULL && count_undecided(day) > 0) {
-        printf("No verdict: nothing was seen to break, but an expectation stays open in %u of the %u combinations",
+        printf("No verdict: nothing was seen to break, but something stays open in %u of the %u combinations",
                count_undecided(day), day->count - 1);
+    } else if (broken == NULL && day->whole.is_undecided) {
+        printf("No verdict, although no combination of up to %u of the %u faults breaks it", day->tried,
+               gameday_fault_count(scenario));
     } else if (!has_tried(day)) {
         printf("No fault could have broken it");
     } else if (least == UINT32_MAX) {
@@ -175,6 +178,8 @@ static void print_end(const struct scenario *scenario, const struct gameday *day
         printf("All faults together, at the scenario's own times, do break it: `spacelike shrink` finds the faults "
                "that are needed.\n  %s  (seed %" PRIu64 ")\n",
                day->whole.why, day->whole.seed);
+    } else if (day->whole.is_undecided && count_undecided(day) == 0) {
+        printf("With all faults at the scenario's own times, this stays open:\n  %s\n", day->whole.unchecked);
     }
 }
 
@@ -246,6 +251,7 @@ static void print_json(const struct scenario *scenario, const struct gameday *da
     json_begin_object(&json, "whole");
     json_put_count(&json, "broken", day->whole.broken);
     json_put_string(&json, "why", day->whole.why);
+    json_put_string(&json, "not_checked", day->whole.unchecked);
     json_end(&json);
     report_guess_search_json(scenario, guesses, &json);
     json_end(&json);
@@ -356,7 +362,8 @@ static enum exit_status play(const struct scenario *scenario, const struct gamed
     if (stopped != 0) {
         tell_stop(&day, options);
     }
-    bool is_sure = has_tried(&day) && count_undecided(&day) == 0 && !guess_search_doubts(scenario, &guesses);
+    bool is_sure = has_tried(&day) && count_undecided(&day) == 0 && !day.whole.is_undecided &&
+                   !guess_search_doubts(scenario, &guesses);
     enum exit_status status = gameday_first_broken(&day) != NULL ? EXIT_BROKE : is_sure ? EXIT_HELD : EXIT_INCONCLUSIVE;
     guess_search_free(&guesses);
     gameday_free(&day);
@@ -460,8 +467,8 @@ const struct command command_gameday = {
              "If the scenario has guesses, gameday tries their ranges, and says which values\n"
              "change the verdict.\n",
     .notes = "Exit status: 0 if nothing breaks the system, 1 if something does, 3 if no fault\n"
-             "could have broken it, if an expectation has no verdict under some fault, or if\n"
-             "it survives only with some values of a guess.\n"
+             "could have broken it, if some run has no verdict, or if it survives only with\n"
+             "some values of a guess.\n"
              "With --partitions: 1 if safety breaks, or if a fully connected quorum stops.\n"
              "\n"
              "example:\n"

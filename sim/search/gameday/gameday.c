@@ -4,6 +4,7 @@
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
 #include "sim/run/cut_off_doubt.h"
+#include "sim/run/lack.h"
 #include "sim/run/retrial.h"
 #include "sim/run/words/expectation.h"
 #include "sim/scenario/derive.h"
@@ -144,6 +145,10 @@ static void note_scope(const struct run *run, struct finding *finding) {
     }
     for (uint32_t i = 0; i < run->check_count; i++) {
         finding->has_judged |= run->checks[i].is_claim;
+    }
+    if (lack_is_untested(run)) {
+        finding->is_undecided = true;
+        text_add(&text, "the models' claims (no request succeeded)");
     }
     for (uint32_t i = 0; i < run->unchecked_count && text.length == 0; i++) {
         if (run->unchecked[i].is_excused) {
