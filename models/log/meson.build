@@ -3,4 +3,4 @@ sources = ['log.c', 'parameters.c', 'claims.c', 'partitioner.c', 'quorum.c', 'co
   'transaction.c', 'assign.c', 'library.c', 'producer.c', 'producer_transaction.c', 'consumer.c', 'member.c',
   'consume.c']
 model_libs += static_library('model_log', is_joined ? run_command(join, sources, check: true).stdout().split('\n') : sources,
-  c_args: linked_args, include_directories: root_includes)
+  c_args: path_args, include_directories: root_includes)
