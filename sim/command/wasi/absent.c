@@ -35,3 +35,8 @@ enum exit_status view_window(const struct view_order *order) {
     return usage_error(order->command, "the npm package has no window; --svg FILE draws a picture, and spacelike page "
                                        "writes a web page that plays the run");
 }
+
+enum exit_status view_designs_in_window(const struct view_order *order, const char *text, bool begins_with_table) {
+    (void)text, (void)begins_with_table;
+    return view_window(order);
+}

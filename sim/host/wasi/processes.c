@@ -62,7 +62,7 @@ void crash_in_events(bool is_inside) {
 }
 
 /* The module cannot go on, but its memory still says what it was doing. */
-HOST_CALLS(tell_crash) void tell_crash(void) {
+HOST_CALLS(tell_crash) void crash_tell_from_host(void) {
     struct crash_text note = {.length = 0};
     crash_describe(&note, "crashed");
     crash_tell(&note);
