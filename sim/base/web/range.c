@@ -21,8 +21,9 @@ struct gap {
 static struct gap gaps[MOST_GAPS];
 static uint32_t gap_count;
 static size_t spare_at, spare_end, given; /* for sbrk, in pages: what is left of its last step, and all it gave */
-static uint32_t share = 128;           /* divisor for the sizes of ranges, so that several runs fit into a web page */
-static size_t wide_room;               /* for the state of a run; 0: the usual share */
+static uint32_t share = 128; /* divisor for the sizes of ranges, so that several runs fit into a web page */
+static size_t wide_room;     /* for the state of a run; 0: the usual share */
+static bool is_command;
 static uint8_t untouched[RANGE_PAGES]; /* one per page: 1 if it was never handed out, or was cleared since */
 
 const uint8_t *range_untouched(void) {
@@ -36,6 +37,7 @@ static void mark(const uint8_t *base, size_t bytes, uint8_t is_untouched) {
 
 void range_expect_one_run(void) {
     share = 72;
+    is_command = true;
 }
 
 size_t range_affordable(uint64_t bytes) {
@@ -85,9 +87,11 @@ static uint32_t find_gap(size_t bytes) {
     return best;
 }
 
+/* A web page keeps half of all addresses free. A command keeps as much as malloc has needed so far, and a margin. */
 bool range_can_spare(size_t bytes) {
-    const uint64_t half_of_all = UINT64_C(2) << 30;
-    return find_gap(bytes) != MOST_GAPS || (uint64_t)__builtin_wasm_memory_size(0) * WASM_PAGE + bytes <= half_of_all;
+    const uint64_t all = UINT64_C(4) << 30, margin = 128 << 20;
+    const uint64_t kept = is_command ? (uint64_t)given * WASM_PAGE + margin : all / 2;
+    return find_gap(bytes) != MOST_GAPS || (uint64_t)__builtin_wasm_memory_size(0) * WASM_PAGE + bytes + kept <= all;
 }
 
 struct range range_reserve(const char *name, void *hint, size_t bytes) {
