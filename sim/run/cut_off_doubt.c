@@ -5,6 +5,7 @@
 
 #include <math.h>
 #include <stdio.h>
+#include <string.h>
 
 enum { NUMBER_BYTES = 32 };
 
@@ -32,6 +33,37 @@ static void doubt_duration(const struct cut_off *cut_off, struct run_expectation
     judged->value = cut_off->best;
     snprintf(judged->detail, sizeof judged->detail, "a lower bound: %.150s%s", hanging_words(cut_off).text,
              is_broken ? "" : "; give the run a longer \"duration\"");
+}
+
+/* Whether so many more samples, all of them long, could move this statistic of the others without limit. */
+static bool can_move(const char *statistic, double unended, double ended) {
+    if (text_is_same(statistic, "p50")) {
+        return unended >= ended;
+    }
+    if (text_is_same(statistic, "p99")) {
+        return 99 * unended >= ended;
+    }
+    return text_has_word("sum mean max", statistic);
+}
+
+/* A model reports one of its own times only when that has ended. So only the clients can show that some have not. */
+static struct cut_off cut_off_of_model(const struct run *run, const struct window *window,
+                                       const struct run_expectation *judged) {
+    const char *name = judged->expectation->subject, *slash = strrchr(name, '/'), *dot = strrchr(name, '.');
+    double ended;
+    if (!judged->has_value || strstr(name, ".time.") == NULL || metric_is_known(slash != NULL ? slash + 1 : name) ||
+        !measures_value(run->measures, phrase_of("%.*s.count", (int)(dot - name), name).text, window, &ended)) {
+        return (struct cut_off){0};
+    }
+    struct cut_off cut_off = measures_cut_off(run->measures, "nines", window);
+    if (!cut_off.is_hidden) {
+        cut_off = measures_cut_off(run->measures, "outage.longest", window);
+    }
+    cut_off.best = cut_off.worst = judged->value;
+    if (can_move(dot + 1, fmax((double)cut_off.hanging, 1), ended)) {
+        cut_off.worst = INFINITY;
+    }
+    return cut_off;
 }
 
 static bool is_too_low(const struct expectation *goal, double share) {
@@ -67,8 +99,11 @@ void cut_off_doubt_metric(const struct run *run, const struct window *window, st
     if (window == NULL || goal->is_effect) {
         return;
     }
-    const struct cut_off cut_off = measures_cut_off(run->measures, goal->subject, window);
+    struct cut_off cut_off = measures_cut_off(run->measures, goal->subject, window);
     if (metric_unit(goal->subject) == UNIT_SECONDS) {
+        if (cut_off.reason == NULL) {
+            cut_off = cut_off_of_model(run, window, judged);
+        }
         doubt_duration(&cut_off, judged);
     } else {
         doubt_availability(&cut_off, judged);
