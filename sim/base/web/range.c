@@ -21,8 +21,7 @@ struct gap {
 static struct gap gaps[MOST_GAPS];
 static uint32_t gap_count;
 static size_t spare_at, spare_end, given; /* for sbrk, in pages: what is left of its last step, and all it gave */
-static uint32_t share = 128; /* divisor for the sizes of ranges, so that several runs fit into a web page */
-static size_t wide_room;     /* for the state of a run; 0: the usual share */
+static size_t wide_room;                  /* for the state of a run; 0: the usual share */
 static bool is_command;
 static uint8_t untouched[RANGE_PAGES]; /* one per page: 1 if it was never handed out, or was cleared since */
 
@@ -36,11 +35,11 @@ static void mark(const uint8_t *base, size_t bytes, uint8_t is_untouched) {
 }
 
 void range_expect_one_run(void) {
-    share = 72;
     is_command = true;
 }
 
 size_t range_affordable(uint64_t bytes) {
+    const uint32_t share = is_command ? 72 : 128; /* several runs have to fit into a web page */
     return (size_t)(bytes / share) & ~(size_t)(RANGE_PAGE - 1);
 }
 
