@@ -9,6 +9,7 @@
 
 #include <assert.h>
 #include <inttypes.h>
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -53,7 +54,7 @@ static void find_suspects(const struct run *run, const struct fault_occurrence *
             widest = it;
         }
     }
-    if (last == NULL || !may_cover_loss(run->scenario)) {
+    if (last == NULL) {
         return;
     }
     if (has_clients_after(run->scenario, last->start)) {
@@ -64,8 +65,11 @@ static void find_suspects(const struct run *run, const struct fault_occurrence *
     }
 }
 
-/* Measures the symptom in a run whose clients stop at `stop`. 0: it is absent, or the run cannot be repeated. */
+/* Measures the symptom in a run whose clients stop at `stop`. 0: it is absent, or the run is not repeated. */
 static double measure_without_later_writes(const struct run *run, sim_time stop, const struct run_symptom *symptom) {
+    if (!may_cover_loss(run->scenario)) {
+        return 0;
+    }
     struct scenario quiet = *run->scenario;
     struct workload_config *workloads = memory_new(quiet.workload_count, sizeof *workloads);
     for (uint32_t w = 0; w < quiet.workload_count; w++) {
@@ -172,4 +176,21 @@ void covered_loss_metric(const struct run *run, struct run_expectation *judged) 
                      verdict_time(stop, suspects[i]->start));
         }
     }
+}
+
+bool covered_loss_count(const struct run *run, double *lost) {
+    const struct expectation whole = {.subject = "write.lost", .window = "all"};
+    const struct run_symptom symptom = {.measure = measure_metric, .context = &whole};
+    const struct fault_occurrence *suspects[SUSPECT_COUNT] = {NULL};
+    find_suspects(run, suspects);
+    if ((suspects[LAST] == NULL && suspects[WIDEST] == NULL) ||
+        !measures_value(run->measures, whole.subject, measures_find_window(run->measures, whole.window), lost)) {
+        return false;
+    }
+    for (int i = 0; i < SUSPECT_COUNT; i++) {
+        if (suspects[i] != NULL) {
+            *lost = fmax(*lost, measure_without_later_writes(run, suspects[i]->start, &symptom));
+        }
+    }
+    return true;
 }

@@ -41,9 +41,13 @@ static void print_unchecked(const struct gameday_set *set) {
 
 static const double many_failures = 0.05; /* a share of the requests */
 
+static bool loses_writes(const struct gameday_set *set) {
+    return set->lost_writes > 0 || set->may_hide_loss;
+}
+
 /* A set can hold although clients suffer, if nothing forbids that. */
 static bool harms_clients(const struct gameday_set *set) {
-    return set->broken == 0 && (set->failed > many_failures || set->lost_writes > 0);
+    return set->broken == 0 && (set->failed > many_failures || loses_writes(set));
 }
 
 static void print_harm(const struct gameday_set *set) {
@@ -51,9 +55,11 @@ static void print_harm(const struct gameday_set *set) {
         const struct phrase count = phrase_count(set->lost_writes);
         printf(", but %s",
                phrase_fill("{} acknowledged {write is|writes are} lost", count.text, set->lost_writes == 1, "").text);
+    } else if (harms_clients(set) && set->may_hide_loss) {
+        printf(", but acknowledged writes are lost if clients stop at the fault");
     }
     if (harms_clients(set) && set->failed > many_failures) {
-        printf(", %s %s of the requests fail%s", set->lost_writes > 0 ? "and" : "but", phrase_share(set->failed).text,
+        printf(", %s %s of the requests fail%s", loses_writes(set) ? "and" : "but", phrase_share(set->failed).text,
                set->has_hanging ? " or hang" : "");
     }
 }
@@ -135,7 +141,7 @@ static bool has_tried(const struct gameday *day) {
 static uint32_t count_undecided(const struct gameday *day) {
     uint32_t count = 0;
     for (uint32_t i = 1; i < day->count; i++) {
-        count += day->sets[i].broken == 0 && day->sets[i].is_undecided && !day->sets[i].is_idle;
+        count += gameday_is_undecided(&day->sets[i]);
     }
     return count;
 }
@@ -286,10 +292,14 @@ static struct guess_verdict judge_variant(void *context, const struct scenario *
     struct gameday day = gameday_run(variant, &options);
     const struct gameday_set *worse = find_broken_only_in(&day, judging->day);
     const struct gameday_set *set = worse != NULL ? worse : find_broken_only_in(judging->day, &day);
-    struct guess_verdict verdict = {.change = day.lacks_memory ? GUESS_NOT_JUDGED
-                                              : worse != NULL  ? GUESS_WORSE
-                                              : set != NULL    ? GUESS_BETTER
-                                                               : GUESS_SAME};
+    const bool has_lost_verdict = gameday_first_broken(&day) == NULL && gameday_first_undecided(&day) != NULL &&
+                                  (set != NULL || gameday_first_undecided(judging->day) == NULL);
+    struct guess_verdict verdict = {.change = GUESS_SAME};
+    if (day.lacks_memory || has_lost_verdict) {
+        verdict.change = GUESS_NOT_JUDGED;
+    } else if (set != NULL) {
+        verdict.change = worse != NULL ? GUESS_WORSE : GUESS_BETTER;
+    }
     struct text names = {0};
     if (set != NULL && set->size == 0) {
         snprintf(verdict.words, sizeof verdict.words, "The steady state %s", worse != NULL ? "breaks" : "holds");
@@ -362,8 +372,7 @@ static enum exit_status play(const struct scenario *scenario, const struct gamed
     if (stopped != 0) {
         tell_stop(&day, options);
     }
-    bool is_sure = has_tried(&day) && count_undecided(&day) == 0 && !day.whole.is_undecided &&
-                   !guess_search_doubts(scenario, &guesses);
+    bool is_sure = has_tried(&day) && gameday_first_undecided(&day) == NULL && !guess_search_doubts(scenario, &guesses);
     enum exit_status status = gameday_first_broken(&day) != NULL ? EXIT_BROKE : is_sure ? EXIT_HELD : EXIT_INCONCLUSIVE;
     guess_search_free(&guesses);
     gameday_free(&day);

@@ -74,15 +74,18 @@ static bool survives_own_faults(void *context, const struct scenario *changed, e
     (void)kind;
     struct testing *testing = context;
     struct gameday day = gameday_run(changed, &testing->options);
-    const struct gameday_set *broken = gameday_first_broken(&day);
+    const struct gameday_set *broken = gameday_first_broken(&day), *undecided = gameday_first_undecided(&day);
     struct text names = {0};
-    bool survives = broken == NULL && !day.lacks_memory;
+    bool survives = broken == NULL && undecided == NULL && !day.lacks_memory;
     testing->is_incomplete = testing->is_incomplete || day.lacks_memory;
     if (broken != NULL && broken->size == 0) {
         snprintf(defeat, SETTING_DEFEAT_BYTES, "it breaks without faults");
     } else if (broken != NULL) {
         gameday_add_names(changed, broken->faults, &names);
         snprintf(defeat, SETTING_DEFEAT_BYTES, "it breaks under \"%.200s\" in a game day", names.bytes);
+    } else if (undecided != NULL) {
+        gameday_add_names(changed, undecided->faults, &names);
+        snprintf(defeat, SETTING_DEFEAT_BYTES, "a game day has no verdict under \"%.200s\"", names.bytes);
     }
     text_free(&names);
     gameday_free(&day);

@@ -549,7 +549,7 @@ static enum exit_status run_baseline(const struct invocation *line) {
                                   .json = option_given(line, "--json"),
                                   .plan = &plan};
     enum exit_status status = sweep_plan_read(&plan, line);
-    plan.skips_lacking = plan.options.is_by_region = true;
+    plan.skips_lacking = plan.options.is_by_region = plan.options.uncovers_losses = true;
     if (status == EXIT_HELD) {
         status = save_or_check(&arguments, is_check, line->operands + 1, line->operand_count - 1);
     }

@@ -19,8 +19,8 @@
 #include <string.h>
 
 /*
- * The default objectives: latency, staleness and availability of each kind of operation, the quality of ids and rate
- * limits, and the outcomes of orders.
+ * The default objectives: latency, staleness and availability of each kind of operation, lost writes, the quality of
+ * ids and rate limits, and the outcomes of orders.
  */
 static const char *const usual_objectives[] = {"load.latency.p99",
                                                "post.latency.p99",
@@ -45,6 +45,7 @@ static const char *const usual_objectives[] = {"load.latency.p99",
                                                "friends.latency.p99",
                                                "read.availability",
                                                "write.availability",
+                                               "write.lost",
                                                "id.availability",
                                                "request.availability",
                                                "ids.late.max",
@@ -374,6 +375,9 @@ static enum exit_status compare_all(struct comparison *comparison, const struct 
     if (status == EXIT_HELD) {
         comparison_attach_choice(comparison, sweepings, count);
         comparison_attach_gaps(comparison, sweepings, count);
+        for (uint32_t i = 0; i < count; i++) {
+            sweepings[i].options.uncovers_losses = json || comparison_prints_metrics(comparison);
+        }
         status = sweeping_run_in_turns(sweepings, count, &seeds);
     }
     if (comparison->choice != NULL) {
@@ -487,7 +491,7 @@ const struct command command_compare = {
              "\"designs\" of stores and feeds, it prints what each costs in each region,\n"
              "normally and during each fault. Otherwise, it prints each metric's mean and its\n"
              "difference from the first design, seed by seed, and marks the Pareto front of\n"
-             "latency, staleness and availability.\n",
+             "latency, staleness, availability and losses.\n",
     .notes = "examples:\n"
              "  spacelike compare scenarios/new/pacelc.jsonc --seeds 1-5 --png designs.png\n"
              "  spacelike compare scenarios/raft/one-way-no-pre-vote.json \\\n"

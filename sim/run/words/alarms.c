@@ -4,6 +4,7 @@
 #include "sim/measure/time/interval.h"
 #include "sim/run/claimed.h"
 #include "sim/run/claims.h"
+#include "sim/run/covered_loss.h"
 #include "sim/run/cut_off_doubt.h"
 #include "sim/run/retrial.h"
 #include "sim/run/words/course.h"
@@ -81,6 +82,10 @@ static void add_lost_writes(struct alarms *alarms, const struct run *run) {
     double lost = 0;
     if (measures_value(run->measures, "write.lost", measures_find_window(run->measures, "all"), &lost) && lost > 0) {
         add(alarms, phrase_fill("{} acknowledged {write is|writes are} lost", phrase_count(lost).text, lost == 1, ""));
+    } else if (covered_loss_count(run, &lost) && lost > 0) {
+        add(alarms, phrase_fill("{} acknowledged {write is|writes are} lost if clients stop at the fault, which later "
+                                "writes can hide",
+                                phrase_count(lost).text, lost == 1, ""));
     } else {
         add_spared_loss(alarms, run);
     }

@@ -3,6 +3,7 @@
 #include "sim/base/memory.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
+#include "sim/run/covered_loss.h"
 #include "sim/run/cut_off_doubt.h"
 #include "sim/run/lack.h"
 #include "sim/run/retrial.h"
@@ -109,7 +110,7 @@ static struct scenario *choose(const struct scenario *scenario, const struct gam
 /* ---- One run ---- */
 
 struct finding {
-    bool is_broken, has_touched, has_judged, is_undecided, is_in_turn, has_hanging;
+    bool is_broken, has_touched, has_judged, is_undecided, is_in_turn, has_hanging, may_hide_loss;
     double failed, lost_writes;
     char why[GAMEDAY_DETAIL_BYTES], unchecked[GAMEDAY_DETAIL_BYTES];
 };
@@ -183,6 +184,9 @@ static struct finding try_set(const struct scenario *scenario, const struct game
     if (!measures_value(run->measures, "write.lost", all, &finding.lost_writes)) {
         finding.lost_writes = 0;
     }
+    double covered;
+    finding.may_hide_loss =
+        !finding.is_broken && finding.lost_writes == 0 && covered_loss_count(run, &covered) && covered > 0;
     note_scope(run, &finding);
     for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
         const struct fault_occurrence *occurrence = cluster_occurrence(run->cluster, i);
@@ -255,6 +259,7 @@ static bool record_set_result(void *context, const struct worker_result *result)
     set->broken += finding.is_broken;
     set->failed = fmax(set->failed, finding.failed);
     set->has_hanging |= finding.has_hanging;
+    set->may_hide_loss |= finding.may_hide_loss;
     set->lost_writes = fmax(set->lost_writes, finding.lost_writes);
     set->is_idle = set->is_idle && !finding.has_touched;
     set->is_open = set->is_open || !finding.has_judged;
@@ -358,6 +363,19 @@ const struct gameday_set *gameday_first_broken(const struct gameday *day) {
         }
     }
     return day->whole.broken > 0 ? &day->whole : NULL;
+}
+
+bool gameday_is_undecided(const struct gameday_set *set) {
+    return set->broken == 0 && set->is_undecided && (set->is_whole || (set->size > 0 && !set->is_idle));
+}
+
+const struct gameday_set *gameday_first_undecided(const struct gameday *day) {
+    for (uint32_t i = 0; i < day->count; i++) {
+        if (gameday_is_undecided(&day->sets[i])) {
+            return &day->sets[i];
+        }
+    }
+    return gameday_is_undecided(&day->whole) ? &day->whole : NULL;
 }
 
 void gameday_add_names(const struct scenario *scenario, uint32_t faults, struct text *out) {

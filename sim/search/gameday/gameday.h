@@ -26,6 +26,7 @@ struct gameday_set {
     bool is_undecided;              /* with some seed, some expectation had no verdict */
     bool is_in_turn;                /* `why` happened with the faults at their own times, and not together */
     bool has_hanging;               /* `failed` includes requests that hang at the end of a run */
+    bool may_hide_loss;             /* with some seed, writes are only seen to be lost if clients stop at a fault */
     double failed, lost_writes;     /* the share of the requests, and a number; those of the worst seed */
     char why[GAMEDAY_DETAIL_BYTES]; /* the first thing that broke, in the run with `seed` */
     uint64_t seed;                  /* the first seed with which something broke */
@@ -57,6 +58,10 @@ void gameday_free(struct gameday *day);
 
 /* The first set that broke, which is one of the smallest; NULL: none did. */
 const struct gameday_set *gameday_first_broken(const struct gameday *day);
+
+/* Whether the set leaves the game day without a verdict. The steady state and idle sets cannot: they test no fault. */
+bool gameday_is_undecided(const struct gameday_set *set);
+const struct gameday_set *gameday_first_undecided(const struct gameday *day); /* NULL: there is none */
 
 /* Adds the names of a set's faults: "crash + slow". */
 void gameday_add_names(const struct scenario *scenario, uint32_t faults, struct text *out);

@@ -1,6 +1,7 @@
 #include "sim/study/sweep/record.h"
 
 #include "sim/base/memory.h"
+#include "sim/run/covered_loss.h"
 #include "sim/run/cut_off_doubt.h"
 #include "sim/run/pacelc.h"
 #include "sim/run/words/expectation.h"
@@ -171,6 +172,13 @@ void point_write_regions(const struct run *run, struct text *out) {
         for (uint32_t region = 0; region < scenario->network.region_count && is_of_requests(metric); region++) {
             write_region(run, region, metric, out);
         }
+    }
+}
+
+void point_write_covered_loss(const struct run *run, struct text *out) {
+    double lost;
+    if (covered_loss_count(run, &lost)) {
+        write_metric(out, "write.lost", RECORD_UNCOVERED, lost);
     }
 }
 

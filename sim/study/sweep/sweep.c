@@ -98,6 +98,9 @@ static void write_run(const struct sweep_options *sweep, struct scenario *scenar
     if (sweep->is_by_region) {
         point_write_regions(run, out);
     }
+    if (sweep->uncovers_losses) {
+        point_write_covered_loss(run, out);
+    }
     run_free(run);
 }
 
