@@ -247,7 +247,7 @@ void baseline_choose(struct baseline *baseline, const char *const *metrics, uint
 
 /* The median and p99 stand for a distribution. Throughput follows the offered load, and the others that are left out
  * restate the availability. */
-bool baseline_is_noticed(const char *metric) {
+static bool is_noticed(const char *metric) {
     const char *last = metric + strlen(metric);
     while (last > metric && strchr("./", last[-1]) == NULL) {
         last--;
@@ -256,19 +256,23 @@ bool baseline_is_noticed(const char *metric) {
     return direction_is_noticed(metric) && (!is_redundant || metric_is_usual(metric));
 }
 
+bool baseline_is_usual(const char *metric, const char *window) {
+    if (text_has_word(RESTATING_WINDOWS, window)) {
+        return false;
+    }
+    if (strcmp(metric, "messages_per_op") == 0) {
+        return text_has_word("all " WINDOW_NORMAL, window);
+    }
+    return is_noticed(metric);
+}
+
 static bool is_chosen(const struct baseline *baseline, const char *metric, const char *window) {
     for (uint32_t i = 0; i < baseline->metric_count; i++) {
         if (strcmp(metric, baseline->metrics[i]) == 0) {
             return true;
         }
     }
-    if (baseline->metric_count > 0 || text_has_word(RESTATING_WINDOWS, window)) {
-        return false;
-    }
-    if (strcmp(metric, "messages_per_op") == 0) {
-        return text_has_word("all " WINDOW_NORMAL, window);
-    }
-    return baseline_is_noticed(metric);
+    return baseline->metric_count == 0 && baseline_is_usual(metric, window);
 }
 
 /* The error probability for each metric of this scenario, so that all together have BASELINE_LUCK. */

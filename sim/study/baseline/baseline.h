@@ -62,7 +62,7 @@ bool baseline_has_older_defaults(const struct baseline *baseline);
  * compared; BASELINE_LUCK is the error probability for all of them together. */
 void baseline_choose(struct baseline *baseline, const char *const *metrics, uint32_t count, size_t scenarios);
 
-bool baseline_is_noticed(const char *metric); /* whether clients notice it */
+bool baseline_is_usual(const char *metric, const char *window); /* whether it is compared if no metrics are given */
 
 char *baseline_name(struct store *store); /* "shop.json", or "shop.json design=raft"; free() it */
 

@@ -38,11 +38,11 @@ static enum baseline_verdict ask_for_more(const struct baseline_values *new, siz
 
 enum baseline_verdict baseline_judge(const struct baseline_values *old, const struct baseline_values *new, double limit,
                                      double luck, size_t *wanted) {
-    size_t needed = seeds_needed(old->count, luck);
     if (old->count < 2) {
         return BASELINE_SAME;
     }
     if (new->count == 0) {
+        const size_t needed = seeds_needed(old->count, luck);
         return old->count < old->seeds ? BASELINE_SAME
                : new->seeds < needed   ? ask_for_more(new, needed, wanted)
                                        : BASELINE_LOST;
@@ -51,6 +51,7 @@ enum baseline_verdict baseline_judge(const struct baseline_values *old, const st
     if (fabs(is - was) <= limit || new->count < 2) {
         return BASELINE_SAME;
     }
+    const size_t needed = seeds_needed(old->count, luck);
     double chance = statistics_rank_chance(old->count, new->count, count_misplaced(old, new, is > was));
     /* Decides only at the full number of seeds, because testing after every few seeds would eventually find a
      * difference by chance. */

@@ -105,7 +105,7 @@ static void write_run(const struct sweep_options *sweep, struct scenario *scenar
 }
 
 void sweep_record(struct scenario *scenario, uint64_t point, uint64_t seed, struct record *record) {
-    const struct sweep_options all = {0};
+    const struct sweep_options all = {.is_by_region = true, .uncovers_losses = true};
     struct text out = {0};
     struct unchanged unchanged = {0};
     write_run(&all, scenario, point, seed, &unchanged, &out);

@@ -60,7 +60,7 @@ bool sweep_run(struct store *store, const struct sweep_options *options, struct 
 /* Reads the scenario at a point of the grid. On failure, returns NULL with messages. */
 struct scenario *sweep_read(const struct sweep_options *options, uint64_t point, struct text *errors);
 
-/* Executes one run in this process, and returns its record; free with record_free. */
+/* Executes one run in this process, and returns its record, as for a baseline; free with record_free. */
 void sweep_record(struct scenario *scenario, uint64_t point, uint64_t seed, struct record *record);
 
 #endif

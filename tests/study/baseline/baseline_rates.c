@@ -14,12 +14,13 @@
 #include "sim/study/baseline/baseline_judge.h"
 #include "sim/study/sweep/sweep.h"
 
+#include <assert.h>
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { SEEDS = 100, TRIALS = 4000, IN_ALL = 460 /* scenarios */, OLD_SEEDS = 5 };
+enum { OLD_SEEDS = 5, SEEDS = OLD_SEEDS + BASELINE_MOST_SEEDS, TRIALS = 4000, IN_ALL = 460 /* scenarios */ };
 
 struct column {
     char *metric, *window;
@@ -55,7 +56,7 @@ static struct column *column_of(struct results *results, const struct record_met
     struct column *column = &results->columns[results->count++];
     column->metric = memory_text(metric->name);
     column->window = memory_text(metric->window);
-    column->is_judged = strcmp(metric->window, "all") == 0 && baseline_is_noticed(metric->name);
+    column->is_judged = baseline_is_usual(metric->name, metric->window);
     results->judged += column->is_judged;
     for (size_t i = 0; i < SEEDS; i++) {
         column->values[i] = NAN;
@@ -111,20 +112,24 @@ static bool check(const struct results *results, const uint32_t *seeds, const st
     bool has_failed = false;
     for (size_t wanted = OLD_SEEDS; wanted > 0;) {
         size_t count = wanted;
+        assert(OLD_SEEDS + count <= SEEDS);
         *used = count;
         wanted = 0;
         has_failed = false;
         for (size_t i = 0; i < results->count; i++) {
             const struct column *column = &results->columns[i];
+            if (!column->is_judged && !isnan(column->values[seeds[OLD_SEEDS]])) {
+                continue; /* it only has to exist */
+            }
             size_t more = 0;
             pick(column, seeds, OLD_SEEDS, NULL, &old);
             pick(column, seeds + OLD_SEEDS, count, plant, &new);
             double was = statistics_mean(old.items, old.count), is = statistics_mean(new.items, new.count);
-            double limit = baseline_limit(column->metric, was, BASELINE_BAND);
-            enum baseline_verdict verdict =
-                baseline_judge(&old, &new, column->is_judged ? limit : INFINITY, luck, &more);
-            bool is_better = (is > was) == metric_more_is_better(column->metric);
-            has_failed = has_failed || verdict == BASELINE_LOST || (verdict == BASELINE_MOVED && !is_better);
+            double limit =
+                column->is_judged && is != was ? baseline_limit(column->metric, was, BASELINE_BAND) : INFINITY;
+            enum baseline_verdict verdict = baseline_judge(&old, &new, limit, luck, &more);
+            bool is_worse = verdict == BASELINE_MOVED && (is > was) != metric_more_is_better(column->metric);
+            has_failed = has_failed || verdict == BASELINE_LOST || is_worse;
             wanted = verdict == BASELINE_UNKNOWN && more > wanted ? more : wanted;
         }
     }
