@@ -87,17 +87,13 @@ void quorum_need(const struct node *node, const struct quorum *quorum, struct qu
                  enum quorum_purpose purpose) {
     const struct quorum_params *params = quorum_params(node);
     operation->group_count = 0;
-    bool has_other = purpose == QUORUM_TO_WRITE && operation->other_homes != 0;
-    if (purpose == QUORUM_TO_READ) {
-        add_level(node, quorum, operation, operation->read_homes, (enum quorum_level)params->read_level,
-                  (uint32_t)params->r);
-    } else {
-        add_level(node, quorum, operation, operation->read_homes, (enum quorum_level)params->write_level,
-                  (uint32_t)params->w);
-    }
-    if (has_other) { /* while the ring changes, both rings need a quorum */
-        add_level(node, quorum, operation, operation->other_homes, (enum quorum_level)params->write_level,
-                  (uint32_t)params->w);
+    const bool writes = purpose == QUORUM_TO_WRITE;
+    const enum quorum_level level = (enum quorum_level)(writes ? params->write_level : params->read_level);
+    const uint32_t count = (uint32_t)(writes ? params->w : params->r);
+    add_level(node, quorum, operation, operation->read_homes, level, count);
+    if (purpose != QUORUM_TO_READ &&
+        operation->other_homes != 0) { /* while the ring changes, both rings need a quorum */
+        add_level(node, quorum, operation, operation->other_homes, level, count);
     }
     for (uint32_t place = operation->home_count; place < operation->target_count; place++) {
         for (uint32_t home = 0; home < operation->home_count; home++) {

@@ -317,7 +317,7 @@ void quorum_on_request(struct node *node, struct quorum *quorum, const struct re
 void quorum_timeout(struct node *node, struct quorum *quorum, struct quorum_operation *operation);
 
 /* ---- consistency_level.c: which replies make a quorum ---- */
-enum quorum_purpose { QUORUM_TO_READ, QUORUM_TO_WRITE };
+enum quorum_purpose { QUORUM_TO_READ, QUORUM_TO_WRITE, QUORUM_TO_REPAIR /* a read quorum in each ring */ };
 void quorum_need(const struct node *node, const struct quorum *quorum, struct quorum_operation *operation,
                  enum quorum_purpose purpose);
 bool quorum_is_enough(const struct quorum_operation *operation, uint32_t answers); /* `answers`: bits of targets */

@@ -57,15 +57,20 @@ void quorum_read_has_quorum(struct node *node, struct quorum *quorum, struct quo
         }
         return;
     }
+    uint32_t targets = operation->answered;
     if (repair == QUORUM_REPAIR_WRITE_BACK) {
         quorum_need(node, quorum, operation, QUORUM_TO_WRITE);
+        targets |= quorum_homes(operation);
+    } else if (repair == QUORUM_REPAIR_BLOCKING && (operation->other_homes & ~operation->read_homes) != 0) {
+        /* The key moves. The next read may ask the other ring, and the owner that leaves may have streamed it already.
+         */
+        quorum_need(node, quorum, operation, QUORUM_TO_REPAIR);
+        targets |= operation->other_homes;
     }
     if (repair == QUORUM_REPAIR_NONE || operation->data == NULL || quorum_is_enough(operation, up_to_date(operation))) {
         answer_and_end(node, quorum, operation);
-    } else if (repair == QUORUM_REPAIR_BLOCKING) {
-        repair_first(node, quorum, operation, operation->answered);
     } else {
-        repair_first(node, quorum, operation, quorum_homes(operation) | operation->answered);
+        repair_first(node, quorum, operation, targets);
     }
 }
 
