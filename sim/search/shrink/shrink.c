@@ -89,6 +89,19 @@ static bool fails_mended(struct shrink *shrink, const cJSON *candidate, void (*m
     return trial.fingerprint.text[0] != '\0';
 }
 
+/* Trials skip the claims, so they miss that a step has broken the design in another way. */
+static bool breaks_claim_without_bug(const struct shrink *shrink, const cJSON *candidate) {
+    cJSON *mended = cJSON_Duplicate(candidate, true);
+    keep_the_rule(mended);
+    struct scenario *scenario = parse(shrink, mended);
+    struct scenario *expecting = scenario != NULL ? trial_expect_broken_claim(scenario) : NULL;
+    const bool breaks = expecting != NULL;
+    scenario_free(expecting);
+    scenario_free(scenario);
+    cJSON_Delete(mended);
+    return breaks;
+}
+
 /* Whether the models claim the broken check for this candidate, too. */
 static bool is_promised(const struct shrink *shrink, const cJSON *candidate) {
     char check[FINGERPRINT_BYTES];
@@ -116,6 +129,7 @@ static bool lasts(struct shrink *shrink, const cJSON *candidate) {
 static bool has_drifted(struct shrink *shrink, const cJSON *candidate) {
     return (shrink->keeps_promise && !is_promised(shrink, candidate)) ||
            (shrink->blames_bug && fails_mended(shrink, candidate, keep_the_rule, shrink->sound_seeds)) ||
+           (shrink->keeps_claims && breaks_claim_without_bug(shrink, candidate)) ||
            (shrink->blames_faults && fails_mended(shrink, candidate, drop_faults, 0)) ||
            (shrink->is_lasting && !lasts(shrink, candidate));
 }
@@ -296,6 +310,7 @@ static void find_reasons(struct shrink *shrink, const struct trial *trial) {
     shrink->blames_bug = !shrink->has_programs && !fails_mended(shrink, shrink->best, keep_the_rule, 0);
     bool is_sound = shrink->blames_bug && !fails_mended(shrink, shrink->best, keep_the_rule, SOUND_SEEDS);
     shrink->sound_seeds = is_sound ? SOUND_SEEDS : 0;
+    shrink->keeps_claims = shrink->blames_bug && !breaks_claim_without_bug(shrink, shrink->best);
     /* Almost anything can break a bound, even a smaller machine. An invariant breaks for few reasons. */
     bool may_drift = shrink->is_bound || (check != NULL && check->evidence != CHECK_PROBES && !shrink->blames_bug);
     shrink->blames_faults = may_drift && !fails_mended(shrink, shrink->best, drop_faults, 0);

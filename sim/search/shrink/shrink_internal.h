@@ -19,6 +19,7 @@ struct shrink {
     uint64_t more_seeds; /* number of seeds to try a candidate with, besides its own */
     uint64_t checker_steps;
     bool blames_bug;      /* the parameter "bug" is set, and the scenario does not fail without it */
+    bool keeps_claims;    /* without the bug, it breaks no claim either */
     uint64_t sound_seeds; /* number of extra seeds with which the scenario was tried without the bug */
     bool blames_faults;   /* a check of histories or of the final state broke, and holds without faults */
     bool is_bound;        /* a bound on a metric broke, or another expectation that is not a check */
