@@ -91,8 +91,8 @@ void quorum_need(const struct node *node, const struct quorum *quorum, struct qu
     const enum quorum_level level = (enum quorum_level)(writes ? params->write_level : params->read_level);
     const uint32_t count = (uint32_t)(writes ? params->w : params->r);
     add_level(node, quorum, operation, operation->read_homes, level, count);
-    if (purpose != QUORUM_TO_READ &&
-        operation->other_homes != 0) { /* while the ring changes, both rings need a quorum */
+    /* While the ring changes, both rings need a quorum. */
+    if (purpose != QUORUM_TO_READ && operation->other_homes != 0) {
         add_level(node, quorum, operation, operation->other_homes, level, count);
     }
     for (uint32_t place = operation->home_count; place < operation->target_count; place++) {

@@ -62,8 +62,7 @@ void quorum_read_has_quorum(struct node *node, struct quorum *quorum, struct quo
         quorum_need(node, quorum, operation, QUORUM_TO_WRITE);
         targets |= quorum_homes(operation);
     } else if (repair == QUORUM_REPAIR_BLOCKING && (operation->other_homes & ~operation->read_homes) != 0) {
-        /* The key moves. The next read may ask the other ring, and the owner that leaves may have streamed it already.
-         */
+        /* The key moves. The next read may ask the other ring, and its old owner may have streamed it already. */
         quorum_need(node, quorum, operation, QUORUM_TO_REPAIR);
         targets |= operation->other_homes;
     }

@@ -375,8 +375,9 @@ static enum exit_status compare_all(struct comparison *comparison, const struct 
     if (status == EXIT_HELD) {
         comparison_attach_choice(comparison, sweepings, count);
         comparison_attach_gaps(comparison, sweepings, count);
+        const bool shows_front = json || comparison->report != NULL || comparison_prints_metrics(comparison);
         for (uint32_t i = 0; i < count; i++) {
-            sweepings[i].options.uncovers_losses = json || comparison_prints_metrics(comparison);
+            sweepings[i].options.uncovers_losses = shows_front;
         }
         status = sweeping_run_in_turns(sweepings, count, &seeds);
     }
