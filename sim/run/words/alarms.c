@@ -66,7 +66,7 @@ static bool passes_as_durable(const struct run *run) {
 /* What a node sent before its crash still arrives, so a run seldom shows this loss. */
 static void add_spared_loss(struct alarms *alarms, const struct run *run) {
     const struct scenario *scenario = run->scenario;
-    for (uint32_t w = 0; w < scenario->workload_count && passes_as_durable(run); w++) {
+    for (uint32_t w = 0; w < scenario->workload_count; w++) {
         const uint32_t target = scenario->workloads[w].target;
         if (claimed_risks_last_writes(scenario, &scenario->systems[target]) &&
             !claimed_by(scenario, target, "no-lost-writes")) {
@@ -82,12 +82,12 @@ static void add_lost_writes(struct alarms *alarms, const struct run *run) {
     double lost = 0;
     if (measures_value(run->measures, "write.lost", measures_find_window(run->measures, "all"), &lost) && lost > 0) {
         add(alarms, phrase_fill("{} acknowledged {write is|writes are} lost", phrase_count(lost).text, lost == 1, ""));
+    } else if (passes_as_durable(run)) { /* the expectation has looked for covered losses */
+        add_spared_loss(alarms, run);
     } else if (covered_loss_count(run, &lost) && lost > 0) {
         add(alarms, phrase_fill("{} acknowledged {write is|writes are} lost if clients stop at the fault, which later "
                                 "writes can hide",
                                 phrase_count(lost).text, lost == 1, ""));
-    } else {
-        add_spared_loss(alarms, run);
     }
 }
 
