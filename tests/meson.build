@@ -475,11 +475,11 @@ endforeach
 test('runs-audit', find_program('runs/audit/audit'), args: [spacelike, audit_shown, '1-20'], protocol: 'tap', suite: 'slow')
 # Here a side is only asked for keys of which it has no copy.
 test('runs-audit-no_copy', find_program('runs/audit/audit'), args: [spacelike, audit_shown, '1401-1401'], protocol: 'tap', suite: 'quick')
-test('runs-audit-all', find_program('runs/audit/audit'), args: [spacelike, audit_shown, '1-500'], protocol: 'tap', suite: 'full')
+test('runs-audit-all', find_program('runs/audit/audit'), args: [spacelike, audit_shown, 'turn-500'], protocol: 'tap', suite: 'full')
 
 # The table of compare, against the operations of generated files with designs.
 test('runs-audit-table', find_program('runs/audit/table'), args: [spacelike, '1-4'], protocol: 'tap', suite: 'slow')
-test('runs-audit-table-all', find_program('runs/audit/table'), args: [spacelike, '1-120'], protocol: 'tap', suite: 'full')
+test('runs-audit-table-all', find_program('runs/audit/table'), args: [spacelike, 'turn-120'], protocol: 'tap', suite: 'full')
 
 # The event queue compared with its reference.
 test_queue_reference = executable('runs_test_queue_reference', 'runs/test_queue_reference.c',
@@ -733,7 +733,7 @@ test('viz-browser', find_program('viz/report/browser'), args: [spacelike, meson.
 # The module that runs in web pages.
 foreach which : ['quick', 'full']
   test('viz-web-module-' + which, find_program('viz/web/module'), args: [spacelike, meson.project_build_root(), which],
-    protocol: 'tap', suite: which)
+    protocol: 'tap', suite: which, priority: 5)
 endforeach
 
 # In three tests, because all parts together take nearly as long as a test may.

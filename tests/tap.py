@@ -52,6 +52,14 @@ def seeds_in_turn(count):
     return range(TURN * size + 1, (TURN + 1) * size + 1)
 
 
+def seeds_named(text):
+    """The seeds of an argument: "1-20" is a range, and "turn-500" is this commit's tenth of 500."""
+    first, last = text.split("-")
+    if first == "turn":
+        return seeds_in_turn(int(last))
+    return range(int(first), int(last) + 1)
+
+
 def rounds_and_seed(usual):
     """For a script with the arguments SPACELIKE [ROUNDS [SEED]]. Under tests/run, each commit takes its own tenth of ROUNDS."""
     if len(sys.argv) == 2:
