@@ -9,7 +9,6 @@
 
 #include <assert.h>
 #include <inttypes.h>
-#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -178,18 +177,24 @@ void covered_loss_metric(const struct run *run, struct run_expectation *judged) 
     }
 }
 
-bool covered_loss_count(const struct run *run, double *lost) {
+bool covered_loss_count(const struct run *run, struct covered_loss *loss) {
     const struct expectation whole = {.subject = "write.lost", .window = "all"};
     const struct run_symptom symptom = {.measure = measure_metric, .context = &whole};
     const struct fault_occurrence *suspects[SUSPECT_COUNT] = {NULL};
     find_suspects(run, suspects);
     if ((suspects[LAST] == NULL && suspects[WIDEST] == NULL) ||
-        !measures_value(run->measures, whole.subject, measures_find_window(run->measures, whole.window), lost)) {
+        !measures_value(run->measures, whole.subject, measures_find_window(run->measures, whole.window),
+                        &loss->writes)) {
         return false;
     }
+    loss->stop = SIM_NEVER;
     for (int i = 0; i < SUSPECT_COUNT; i++) {
-        if (suspects[i] != NULL) {
-            *lost = fmax(*lost, measure_without_later_writes(run, suspects[i]->start, &symptom));
+        if (suspects[i] == NULL) {
+            continue;
+        }
+        const double lost = measure_without_later_writes(run, suspects[i]->start, &symptom);
+        if (lost > loss->writes) {
+            *loss = (struct covered_loss){.writes = lost, .stop = suspects[i]->start};
         }
     }
     return true;

@@ -16,8 +16,12 @@ void covered_loss_check(const struct run *run, struct check_result *result);
 /* An upper bound on write.lost that holds becomes inconclusive if the repeated run exceeds it. */
 void covered_loss_metric(const struct run *run, struct run_expectation *judged);
 
-/* The most writes that are lost in this run or in a repeated one. False if the run has no write.lost, or no such fault
- * while its clients send. */
-bool covered_loss_count(const struct run *run, double *lost);
+struct covered_loss {
+    double writes; /* the most that are lost in this run or in a repeated one */
+    sim_time stop; /* when the clients of that run stop; SIM_NEVER if it is this run */
+};
+
+/* False if the run has no write.lost, or no such fault while its clients send. */
+bool covered_loss_count(const struct run *run, struct covered_loss *loss);
 
 #endif

@@ -251,6 +251,9 @@ static void print_json(const struct scenario *scenario, const struct gameday *da
         json_put_bool(&json, "judged", !set->is_open && !set->is_undecided);
         json_put_string(&json, "why", set->why);
         json_put_string(&json, "not_checked", set->unchecked);
+        json_put_bool(&json, "harms_clients", harms_clients(set));
+        json_put_number(&json, "lost_writes", set->lost_writes);
+        json_put_bool(&json, "covered_loss", set->may_hide_loss);
         json_end(&json);
     }
     json_end(&json);

@@ -38,6 +38,7 @@ struct arguments {
     uint32_t corrected;        /* number of scenarios whose changes may be due to corrected defaults */
     uint32_t unknown;          /* number of scenarios that the baseline lacks */
     uint32_t without_regions;  /* number of scenarios whose figures by region it lacks */
+    uint32_t without_losses;   /* number of scenarios whose covered losses it lacks */
     const char **compared;     /* the names under which it has the scenarios that were compared */
     uint32_t compared_count;
     uint32_t scenarios; /* number of scenarios done so far */
@@ -118,6 +119,9 @@ static void print_result(const char *path, const struct baseline_result *result)
     }
     if (strcmp(result->kept_as, path) != 0) {
         printf("%s: compared with %s, which had the same content\n", path, result->kept_as);
+    }
+    if (result->lacks_losses) {
+        printf("%s: acknowledged writes are lost in " RECORD_UNCOVERED "; the baseline lacks that figure\n", path);
     }
     printf("%s: %" PRIu64 " values %s, %" PRIu32 " worse, %" PRIu32 " better\n", path, result->compared,
            result->is_exact ? "compared exactly" : "compared within the bands", count_worse(result),
@@ -260,6 +264,9 @@ static void add_cures(struct arguments *arguments, struct text *out) {
     if (arguments->without_regions > 0) {
         text_add(out, "The baseline has no figures by region, so one region can become worse unnoticed.\n");
     }
+    if (arguments->without_losses > 0) {
+        text_add(out, "The baseline lacks the losses that later writes hide, so they can grow unnoticed.\n");
+    }
     if (arguments->corrected > 0) {
         text_add(out,
                  "The changes of %" PRIu32 " scenario%s do not count as failures, because they may come from corrected "
@@ -276,6 +283,7 @@ static void add_cures(struct arguments *arguments, struct text *out) {
 static void note_compared(struct arguments *arguments, const struct baseline_result *result) {
     arguments->unknown += status_of(result) == EXIT_INCONCLUSIVE;
     arguments->without_regions += result->lacks_regions;
+    arguments->without_losses += result->lacks_losses;
     if (result->is_known) {
         arguments->compared = memory_grow(arguments->compared, arguments->compared_count, sizeof *arguments->compared);
         arguments->compared[arguments->compared_count++] = result->kept_as;

@@ -49,16 +49,6 @@ bool comparison_has(const struct comparison *comparison, const char *metric) {
 
 /* ---- Showing ---- */
 
-static void show_covered_loss(const struct point_summary *summary) {
-    const struct point_metric *at_end = points_metric(summary, "write.lost", "all");
-    const struct point_metric *uncovered = points_metric(summary, "write.lost", RECORD_UNCOVERED);
-    if (at_end != NULL && uncovered != NULL && uncovered->mean.value > at_end->mean.value) {
-        char lost[NUMBER_BYTES];
-        printf("   Later writes can hide losses: write.lost is %s in " RECORD_UNCOVERED ".\n",
-               metric_print(lost, sizeof lost, "write.lost", uncovered->mean.value));
-    }
-}
-
 void comparison_show_designs(const struct comparison *comparison) {
     for (uint32_t d = 0; d < comparison->count; d++) {
         const struct point_summary *summary = comparison_summary(comparison, d);
@@ -80,7 +70,7 @@ void comparison_show_designs(const struct comparison *comparison) {
         if (comparison_gaps(comparison, d)[0] != '\0' && !comparison->prints_choice) {
             printf("   %s.\n", comparison_gaps(comparison, d));
         }
-        show_covered_loss(summary);
+        points_show_covered_loss(summary, "   ", stdout);
         points_show_pacelc(summary, "   ", stdout);
     }
     printf("\n");

@@ -130,6 +130,16 @@ static void show_failing(struct store *store, const struct grid *grid, const str
     }
 }
 
+void points_show_covered_loss(const struct point_summary *summary, const char *indent, FILE *to) {
+    const struct point_metric *at_end = points_metric(summary, "write.lost", "all");
+    const struct point_metric *uncovered = points_metric(summary, "write.lost", RECORD_UNCOVERED);
+    if (at_end != NULL && uncovered != NULL && uncovered->mean.value > at_end->mean.value) {
+        char lost[NUMBER_BYTES];
+        fprintf(to, "%sLater writes can hide losses: write.lost is %s in " RECORD_UNCOVERED ".\n", indent,
+                metric_print(lost, sizeof lost, "write.lost", uncovered->mean.value));
+    }
+}
+
 static void show_point(struct store *store, const struct grid *grid, const struct point_summary *summary,
                        const struct points_view *view, FILE *to) {
     fprintf(to, "\n");
@@ -149,6 +159,7 @@ static void show_point(struct store *store, const struct grid *grid, const struc
     }
     fprintf(to, "\n");
     show_metrics(summary, view->window, to);
+    points_show_covered_loss(summary, "  ", to);
     show_checks(summary, to);
     points_show_pacelc(summary, "  ", to);
     show_failing(store, grid, summary, to);
@@ -195,6 +206,10 @@ static bool show_lines(const struct grid *grid, const struct point_summary *summ
         for (uint64_t i = 0; i < count; i++) {
             const struct point_metric *metric = points_metric(&summaries[i], view->metrics[m], view->window);
             show_line(grid, &summaries[i], view->metrics[m], view->window, metric, to);
+            if (strcmp(view->metrics[m], "write.lost") == 0) {
+                fflush(to); /* keeps the order; `to` has only one line for each point */
+                points_show_covered_loss(&summaries[i], "  ", stderr);
+            }
             has_values = has_values || metric != NULL;
         }
         if (!has_values) {

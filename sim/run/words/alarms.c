@@ -80,14 +80,17 @@ static void add_spared_loss(struct alarms *alarms, const struct run *run) {
 
 static void add_lost_writes(struct alarms *alarms, const struct run *run) {
     double lost = 0;
+    struct covered_loss covered;
     if (measures_value(run->measures, "write.lost", measures_find_window(run->measures, "all"), &lost) && lost > 0) {
         add(alarms, phrase_fill("{} acknowledged {write is|writes are} lost", phrase_count(lost).text, lost == 1, ""));
     } else if (passes_as_durable(run)) { /* the expectation has looked for covered losses */
         add_spared_loss(alarms, run);
-    } else if (covered_loss_count(run, &lost) && lost > 0) {
-        add(alarms, phrase_fill("{} acknowledged {write is|writes are} lost if clients stop at the fault, which later "
-                                "writes can hide",
-                                phrase_count(lost).text, lost == 1, ""));
+    } else if (covered_loss_count(run, &covered) && covered.writes > 0) {
+        assert(covered.stop != SIM_NEVER);
+        add(alarms,
+            phrase_fill("{} acknowledged {write is|writes are} lost if clients stop at the fault at {*}, which "
+                        "later writes can hide",
+                        phrase_count(covered.writes).text, covered.writes == 1, phrase_clock(covered.stop).text));
     }
 }
 

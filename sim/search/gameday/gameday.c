@@ -184,9 +184,9 @@ static struct finding try_set(const struct scenario *scenario, const struct game
     if (!measures_value(run->measures, "write.lost", all, &finding.lost_writes)) {
         finding.lost_writes = 0;
     }
-    double covered;
+    struct covered_loss covered;
     finding.may_hide_loss =
-        !finding.is_broken && finding.lost_writes == 0 && covered_loss_count(run, &covered) && covered > 0;
+        !finding.is_broken && finding.lost_writes == 0 && covered_loss_count(run, &covered) && covered.writes > 0;
     note_scope(run, &finding);
     for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
         const struct fault_occurrence *occurrence = cluster_occurrence(run->cluster, i);

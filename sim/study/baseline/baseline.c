@@ -389,6 +389,12 @@ bool baseline_compare(const struct baseline *baseline, struct store *store, doub
                               take_count, &rows, error);
         result->lacks_regions = rows > 0;
     }
+    if (is_good && json_get(json_get(metrics, "write.lost"), RECORD_UNCOVERED) == NULL) {
+        size_t rows = 0;
+        is_good = store_query(store, "SELECT count(*) FROM metrics WHERE \"window\"='" RECORD_UNCOVERED "' AND value>0",
+                              take_count, &rows, error);
+        result->lacks_losses = rows > 0;
+    }
     struct baseline_values old = {0}, new = {0};
     for (const cJSON *metric = metrics != NULL ? metrics->child : NULL; metric != NULL && is_good;
          metric = metric->next) {

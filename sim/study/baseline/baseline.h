@@ -41,6 +41,7 @@ struct baseline_result {
     bool is_known;       /* the baseline has this scenario */
     const char *kept_as; /* under this name, which lasts as long as the baseline */
     bool lacks_regions;  /* it was saved without the figures by region that this scenario has */
+    bool lacks_losses;   /* writes are lost, and it was saved without the losses that later writes hide */
     bool is_changed;     /* the scenario itself has changed */
     bool is_corrected;   /* set by the caller: the change may be due to corrected defaults, so it is no failure */
     bool is_blind;       /* the baseline has too few seeds to tell a change from randomness */

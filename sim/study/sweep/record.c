@@ -176,9 +176,9 @@ void point_write_regions(const struct run *run, struct text *out) {
 }
 
 void point_write_covered_loss(const struct run *run, struct text *out) {
-    double lost;
-    if (covered_loss_count(run, &lost)) {
-        write_metric(out, "write.lost", RECORD_UNCOVERED, lost);
+    struct covered_loss loss;
+    if (covered_loss_count(run, &loss)) {
+        write_metric(out, "write.lost", RECORD_UNCOVERED, loss.writes);
     }
 }
 
