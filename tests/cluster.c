@@ -164,8 +164,8 @@ uint64_t cluster_ask(struct test_cluster *test, uint32_t client, node_id to, str
     return request.call;
 }
 
-const struct test_reply *cluster_reply_to(const struct test_cluster *test, uint64_t call) {
-    for (uint32_t i = 0; i < test->reply_count; i++) {
+static const struct test_reply *find_reply_from(const struct test_cluster *test, uint32_t first, uint64_t call) {
+    for (uint32_t i = first; i < test->reply_count; i++) {
         if (test->replies[i].reply.call == call) {
             return &test->replies[i];
         }
@@ -173,12 +173,17 @@ const struct test_reply *cluster_reply_to(const struct test_cluster *test, uint6
     return NULL;
 }
 
+const struct test_reply *cluster_reply_to(const struct test_cluster *test, uint64_t call) {
+    return find_reply_from(test, 0, call);
+}
+
 const struct test_reply *cluster_call(struct test_cluster *test, uint32_t client, node_id to, struct request request,
                                       sim_time deadline) {
+    const uint32_t first = test->reply_count;
     uint64_t call = cluster_ask(test, client, to, request);
-    while (cluster_reply_to(test, call) == NULL && cluster_step(test, deadline)) {
+    while (find_reply_from(test, first, call) == NULL && cluster_step(test, deadline)) {
     }
-    return cluster_reply_to(test, call);
+    return find_reply_from(test, first, call);
 }
 
 /* ---- Looking ---- */

@@ -811,7 +811,7 @@ test('fuzz-round_trips', fuzz_round_trips, protocol: 'tap', suite: 'quick')
 test('fuzz-round_trips-long', fuzz_round_trips, protocol: 'tap', suite: 'full', env: {'FUZZ_ROUNDS': '100000'})
 fuzz_service = executable('fuzz_service', ['fuzz/fuzz_service.c', 'fuzz/mutate.c'], dependencies: [simulator, models])
 every_step = files('data/service/everything.json')
-test('fuzz-service', fuzz_service, args: every_step, protocol: 'tap', suite: 'quick')
+test('fuzz-service', fuzz_service, args: every_step, protocol: 'tap', suite: 'quick', priority: 5)
 test('fuzz-service-long', fuzz_service, args: every_step, protocol: 'tap', suite: 'full',
   env: {'FUZZ_ROUNDS': '100000'})
 fuzz_stored = executable('fuzz_stored', ['fuzz/fuzz_stored.c', 'fuzz/mutate.c'], dependencies: [viz, simulator, models, gsl])
@@ -831,7 +831,7 @@ foreach name : ['learned/jaeger.json', 'learned/otlp.json', 'learned/own-lines.j
                 'learned/sdk-otlp.jsonl', 'learned/sdk-zipkin.json', 'learned/zipkin-shared.json']
   measurements += files('data' / name)
 endforeach
-test('fuzz-measured', fuzz_measured, args: measurements, protocol: 'tap', suite: 'quick')
+test('fuzz-measured', fuzz_measured, args: measurements, protocol: 'tap', suite: 'quick', priority: 5)
 test('fuzz-measured-long', fuzz_measured, args: measurements, protocol: 'tap', suite: 'full',
   env: {'FUZZ_ROUNDS': '20000'})
 fuzz_manifests = executable('fuzz_manifests', ['fuzz/fuzz_manifests.c', 'fuzz/mutate.c'], dependencies: [simulator, models])
