@@ -925,7 +925,7 @@ uint64_t probe_hash_words(uint64_t hash, const uint64_t *words, size_t count); /
  * what is so now, and through node_stage for what happens. */
 enum stage_mark_kind {
     /* In `inspect`. A node with a badge and without cells shows the log that its probes have published. */
-    STAGE_BADGE,     /* `text` stands in the node, and `note` below it */
+    STAGE_BADGE,     /* `text` stands in the node (with a `title`, beside its name), and `note` below it */
     STAGE_COUNTDOWN, /* a ring that runs down with the timer named `text`; a full ring is `whole` nanoseconds */
     STAGE_CELL,      /* `text` in column `index` of the node's row, with `note` below it */
     STAGE_PLACE,     /* `owner` has place `index` on a ring, from 0; the first `whole` places hold the followed key */
@@ -960,7 +960,7 @@ struct stage_mark {
     uint64_t members; /* for a cell: a hash of its content, to show conflicts, or 0 */
     uint64_t failed;  /* not 0: something went wrong */
     uint64_t owner;   /* a set of one node; 0: the node that publishes the mark */
-    uint64_t colour;  /* marks with the same number have the same colour; 0: grey */
+    uint64_t colour;  /* badges, cells and tallies with the same number have the same shade; 0: the palest */
     bool is_hollow;   /* not final, such as an entry that is not committed */
     bool has_key;     /* it is shown only while the stage follows `key` */
     uint64_t key;

@@ -751,9 +751,9 @@ foreach which : ['quick', 'full']
     protocol: 'tap', suite: which, priority: 5)
 endforeach
 
-# In three tests, because all parts together take nearly as long as a test may.
+# In several tests, because all parts together take nearly as long as a test may.
 foreach name, parts : {'': ['question', 'workbench', 'designs', 'walk'], '-drawing': ['layout', 'checkout', 'regions', 'atlas', 'wander'],
-                       '-site': ['practice', 'program', 'report', 'site']}
+                       '-race': ['race'], '-site': ['practice', 'program', 'report', 'site']}
   test('viz-web-page' + name, find_program('viz/web/page'), args: [spacelike, meson.project_build_root(), parts],
     protocol: 'tap', suite: 'strict', priority: 10)
 endforeach

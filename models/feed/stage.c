@@ -5,7 +5,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-enum { COLOUR_FETCHED = 2, COLOUR_PUSHED = 3 };
 enum { MOST_READERS = 4 /* per node: finding one takes a pass over the followers */, MOST_PARTS = 64 };
 
 /* ---- What is so now ---- */
@@ -37,7 +36,7 @@ void feed_mark_stage(const struct feed *feed, struct inspector *to) {
     to->mark(to, &(struct stage_mark){.kind = STAGE_BADGE,
                                       .text = text,
                                       .legend = "number: posts that it is pushing",
-                                      .colour = feed->jobs > 0 ? COLOUR_PUSHED : 0,
+                                      .colour = feed->jobs > 0,
                                       .is_hollow = feed->jobs == 0});
     for (uint32_t i = 0, readers = 0; i < feed->tasks.count && readers < MOST_READERS; i++) {
         if (tasks[i].job == NULL && tasks[i].request.kind == OP_LOAD &&
@@ -62,7 +61,6 @@ static struct stage_mark spread_of(const struct feed *feed, int64_t post, char a
                                .title = "post",
                                .legend = "followers",
                                .whole = followers,
-                               .colour = COLOUR_PUSHED,
                                .has_key = true,
                                .key = (uint64_t)post};
 }
@@ -78,7 +76,6 @@ void feed_mark_post(const struct node *node, const struct feed *feed, const stru
     spread.request = request;
     if (fate == FEED_FETCHED) {
         spread.index = spread.whole;
-        spread.colour = COLOUR_FETCHED;
         spread.note = "is not pushed: each page fetches it";
     } else if (fate == FEED_NOT_STORED) {
         spread.failed = 1;

@@ -164,16 +164,15 @@ static void mark_log(const struct leader_node *ld, struct inspector *to) {
         const struct request request = {.kind = entry->kind, .key = entry->key, .value = entry->value};
         char text[24];
         snprintf(text, sizeof text, "%llu", (unsigned long long)entry->epoch);
-        to->mark(to, &(struct stage_mark){
-                         .kind = STAGE_CELL,
-                         .text = text,
-                         .title = "Logs",
-                         .legend = "colour and number: the entry's epoch · hollow: not known to be committed",
-                         .index = index,
-                         .members = probe_hash(entry->epoch, leader_entry_hash(entry)),
-                         .colour = entry->epoch,
-                         .is_hollow = index > ld->commit_index,
-                         .request = &request});
+        to->mark(to, &(struct stage_mark){.kind = STAGE_CELL,
+                                          .text = text,
+                                          .title = "Logs",
+                                          .legend = "number: the entry's epoch · hollow: not known to be committed",
+                                          .index = index,
+                                          .members = probe_hash(entry->epoch, leader_entry_hash(entry)),
+                                          .colour = entry->epoch,
+                                          .is_hollow = index > ld->commit_index,
+                                          .request = &request});
     }
 }
 

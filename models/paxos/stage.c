@@ -12,7 +12,7 @@ static bool is_single(const struct inspector *to) {
     return px_params(to->self)->decrees == PX_DECREES_SINGLE;
 }
 
-/* A ballot belongs to one node (ballot_after), and has its colour. */
+/* A ballot belongs to one node (ballot_after), and has its shade. */
 static uint64_t colour_of(const struct paxos *px, uint64_t ballot) {
     return ballot == 0 ? 0 : (ballot - 1) % px->peer_count + 1;
 }
@@ -41,16 +41,10 @@ static void say(struct inspector *to, uint64_t key, uint64_t rank, const char *t
                                       .key = key});
 }
 
-static void mark_promise(const struct paxos *px, struct inspector *to, uint64_t promised, const char *note,
-                         bool is_filled) {
+static void mark_promise(struct inspector *to, uint64_t promised, const char *note) {
     char text[24];
     snprintf(text, sizeof text, "%" PRIu64, promised);
-    to->mark(to, &(struct stage_mark){.kind = STAGE_BADGE,
-                                      .text = text,
-                                      .note = note,
-                                      .legend = "number: highest ballot promised · colour: whose ballot that is",
-                                      .colour = colour_of(px, promised),
-                                      .is_hollow = !is_filled});
+    to->mark(to, &(struct stage_mark){.kind = STAGE_BADGE, .text = text, .note = note, .title = "ballot"});
 }
 
 /* ---- What is so now, with one decision per key ---- */
@@ -85,7 +79,7 @@ static void mark_decree(const struct paxos *px, struct inspector *to) {
     } else {
         snprintf(note, sizeof note, "%saccepted nothing", wish);
     }
-    mark_promise(px, to, decree != NULL ? decree->promised : 0, note, decree != NULL && decree->is_decided);
+    mark_promise(to, decree != NULL ? decree->promised : 0, note);
 }
 
 /* ---- What is so now, in Multi-Paxos ---- */
@@ -93,11 +87,10 @@ static void mark_decree(const struct paxos *px, struct inspector *to) {
 static void mark_slots(const struct paxos *px, struct inspector *to) {
     for (uint64_t index = to->column; index < to->column + STAGE_MOST_CELLS; index++) {
         const struct px_slot *slot = px_slot_find(px, index);
-        struct stage_mark cell = {
-            .kind = STAGE_CELL,
-            .title = "Slots",
-            .legend = "name: the value · colour and small number: the ballot · hollow: not known as chosen",
-            .index = index};
+        struct stage_mark cell = {.kind = STAGE_CELL,
+                                  .title = "Slots",
+                                  .legend = "name: the value · small number: the ballot · hollow: not known as chosen",
+                                  .index = index};
         char text[24], name[NAME_BYTES];
         struct request request;
         if (slot != NULL) {
@@ -159,7 +152,7 @@ void px_mark_stage(const struct paxos *px, struct inspector *to) {
         mark_decree(px, to);
         return;
     }
-    mark_promise(px, to, px->promised, describe_duty(to->self, px), px->role == PX_LEADER);
+    mark_promise(to, px->promised, describe_duty(to->self, px));
     mark_slots(px, to);
     mark_role(px, to);
 }

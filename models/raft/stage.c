@@ -33,18 +33,17 @@ static void mark_log(const struct raft *raft, struct inspector *to) {
         if (entry != NULL) {
             snprintf(text, sizeof text, "%" PRIu64, entry->term);
         }
-        to->mark(to, &(struct stage_mark){
-                         .kind = STAGE_CELL,
-                         .text = text,
-                         .note = entry != NULL && entry->type == RF_ENTRY_MEMBERS ? "config" : NULL,
-                         .title = "Logs",
-                         .legend = "colour and number: the entry's term · hollow: not known to be committed · "
-                                   "no number: in a snapshot",
-                         .index = index,
-                         .members = entry != NULL ? probe_hash(entry->term, rf_entry_hash(entry)) : 0,
-                         .colour = entry != NULL ? entry->term : 0,
-                         .is_hollow = index > raft->commit_index,
-                         .request = &request});
+        to->mark(to, &(struct stage_mark){.kind = STAGE_CELL,
+                                          .text = text,
+                                          .note = entry != NULL && entry->type == RF_ENTRY_MEMBERS ? "config" : NULL,
+                                          .title = "Logs",
+                                          .legend = "number: the entry's term · hollow: not known to be committed · "
+                                                    "no number: in a snapshot",
+                                          .index = index,
+                                          .members = entry != NULL ? probe_hash(entry->term, rf_entry_hash(entry)) : 0,
+                                          .colour = entry != NULL ? entry->term : 0,
+                                          .is_hollow = index > raft->commit_index,
+                                          .request = &request});
     }
 }
 

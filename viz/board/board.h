@@ -31,11 +31,12 @@ struct board board_of(const struct run *run, const struct facts *facts, const st
  *   bands     [{from, to, kind: fault|load, words}]
  *   slices    the time at which each slice of the lanes begins, in words
  *   axes      [[{at, words}]]: ticks for the time, from the finest to the coarsest
- *   lanes     [{label, kind: strip|line, values, words, before}]; a value is null where no request tells, and `gap`
- *             says so. A line has `most`, its top, and `scale`, the same in words. The p99 is `partial` in slices in
- *             which more than 1% of the requests fail.
- *             The strip of a partition's side also has `stale`, the stale reads in each slice, a `summary`, and
- *             `ends`, the last time at which the side exists.
+ *   lanes     [{label, words}], with words for each slice.
+ *             A strip has a `picture`, in SVG. One of requests has `gaps` [{from, to, words}]. One of a partition's
+ *             side has a `summary`, and `ends`, the last time at which the side exists.
+ *             A line has `values`, which are null where no request tells, and those of the run `before`. `most` is its
+ *             top, and `scale` the same in words. The p99 is `partial` in slices in which more than 1% of the requests
+ *             fail.
  *   steps     see step_times.h */
 void board_put_run(const struct board *board, const struct run_outcome *now, const struct run_outcome *before,
                    struct json_writer *json);

@@ -1,17 +1,15 @@
 #include "viz/board/lanes.h"
 
 #include "sim/run/words/fault_words.h"
+#include "viz/board/strips.h"
 #include "viz/canvas/axis.h"
-#include "viz/run/fact_sides.h"
 
 #include <math.h>
 #include <stdlib.h>
 
 enum { MOST_BANDS = 100, MOST_TICKS = 24 };
 
-static const char NO_REQUESTS[] = "no requests";
-
-enum lane { LANE_SUCCESS, LANE_P99, LANE_BACKLOG };
+enum lane { LANE_P99, LANE_BACKLOG };
 
 static void put_band(struct json_writer *json, const struct run *run, struct interval time, const char *kind,
                      const char *words) {
@@ -57,9 +55,6 @@ static void put_bands(const struct run *run, struct json_writer *json) {
 
 /* NAN: nothing is known about this slice. */
 static double value_of(const struct course_slice *slice, enum lane lane) {
-    if (lane == LANE_SUCCESS) {
-        return slice->ok + slice->failed > 0 ? (double)slice->ok / (slice->ok + slice->failed) : NAN;
-    }
     return lane == LANE_P99 ? slice->p99_s : slice->backlog;
 }
 
@@ -99,15 +94,7 @@ static bool hides_failures(const struct course_slice *slice) {
     return 100 * (uint64_t)slice->failed > (uint64_t)slice->ok + slice->failed;
 }
 
-static struct phrase served_words(double served, double asked) {
-    return asked > 0 ? phrase_of("%s of %s", phrase_count(served).text, phrase_count(asked).text)
-                     : phrase_of("%s", NO_REQUESTS);
-}
-
 static struct phrase slice_words(const struct course_slice *slice, enum lane lane) {
-    if (lane == LANE_SUCCESS) {
-        return served_words(slice->ok, (double)slice->ok + slice->failed);
-    }
     if (lane == LANE_BACKLOG) {
         return phrase_fill("{} {message|messages}", phrase_count(slice->backlog).text, slice->backlog == 1, "");
     }
@@ -120,10 +107,9 @@ static struct phrase slice_words(const struct course_slice *slice, enum lane lan
 
 static void put_lane(struct json_writer *json, const struct course *course, const struct course *before,
                      enum lane lane) {
-    static const char *const labels[] = {[LANE_SUCCESS] = "succeed", [LANE_P99] = "p99", [LANE_BACKLOG] = "backlog"};
+    static const char *const labels[] = {[LANE_P99] = "p99", [LANE_BACKLOG] = "backlog"};
     json_begin_object(json, NULL);
     json_put_string(json, "label", labels[lane]);
-    json_put_string(json, "kind", lane == LANE_SUCCESS ? "strip" : "line");
     double most = put_values(json, "values", course, course, lane);
     if (before != NULL) {
         most = fmax(most, put_values(json, "before", course, before, lane));
@@ -133,9 +119,7 @@ static void put_lane(struct json_writer *json, const struct course *course, cons
         json_put_string(json, NULL, slice_words(&course->slices[i], lane).text);
     }
     json_end(json);
-    if (lane == LANE_SUCCESS) {
-        json_put_string(json, "gap", NO_REQUESTS);
-    } else if (lane == LANE_BACKLOG) {
+    if (lane == LANE_BACKLOG) {
         most = ceil(round_up(most));
         json_put_number(json, "most", most);
         json_put_string(json, "scale", phrase_of("0–%s", phrase_count(most).text).text);
@@ -150,64 +134,6 @@ static void put_lane(struct json_writer *json, const struct course *course, cons
         }
         json_end(json);
     }
-    json_end(json);
-}
-
-static void put_side(struct json_writer *json, const struct facts *facts, uint32_t row) {
-    struct fact_side_slice *slices = fact_sides_slice(facts->sides, row, 0, facts->duration, COURSE_SLICES);
-    json_begin_object(json, NULL);
-    json_put_string(json, "label", facts->sides->rows[row].name.text);
-    json_put_string(json, "kind", "strip");
-    json_begin_array(json, "values");
-    for (const struct fact_side_slice *it = slices; it < slices + COURSE_SLICES; it++) {
-        const double asked = (double)it->served + it->failed + it->unknown;
-        json_put_number(json, NULL, asked > 0 ? round(1e4 * it->served / asked) / 1e4 : NAN);
-    }
-    json_end(json);
-    json_begin_array(json, "stale");
-    for (const struct fact_side_slice *it = slices; it < slices + COURSE_SLICES; it++) {
-        json_put_count(json, NULL, it->stale);
-    }
-    json_end(json);
-    json_begin_array(json, "words");
-    for (const struct fact_side_slice *it = slices; it < slices + COURSE_SLICES; it++) {
-        const struct phrase served = served_words(it->served, (double)it->served + it->failed + it->unknown);
-        json_put_string(json, NULL, it->is_apart ? served.text : "");
-    }
-    json_end(json);
-    uint32_t end = COURSE_SLICES;
-    while (end > 0 && !slices[end - 1].is_apart) {
-        end--;
-    }
-    json_put_number(json, "ends", fact_seconds(facts->duration) * end / COURSE_SLICES);
-    json_put_string(json, "summary", facts->sides->rows[row].summary.text);
-    json_end(json);
-    free(slices);
-}
-
-static void put_stale_reads(struct json_writer *json, const struct facts *facts, const struct course *course) {
-    double counts[COURSE_SLICES] = {0}, most = 0;
-    for (uint32_t i = 0; i < facts->stale_count; i++) {
-        counts[course_slice_at(course, (sim_time)((i + 0.5) / facts->stale_count * (double)facts->duration))] +=
-            facts->stale[i];
-    }
-    json_begin_object(json, NULL);
-    json_put_string(json, "label", "stale reads");
-    json_put_string(json, "kind", "line");
-    json_begin_array(json, "values");
-    for (uint32_t i = 0; i < COURSE_SLICES; i++) {
-        json_put_number(json, NULL, counts[i]);
-        most = fmax(most, counts[i]);
-    }
-    json_end(json);
-    const double slice_s = fact_seconds(course->duration) / COURSE_SLICES, top = round_up(most / slice_s);
-    json_begin_array(json, "words");
-    for (uint32_t i = 0; i < COURSE_SLICES; i++) {
-        json_put_string(json, NULL, phrase_value(UNIT_RATE, counts[i] / slice_s).text);
-    }
-    json_end(json);
-    json_put_number(json, "most", top * slice_s);
-    json_put_string(json, "scale", phrase_of("0–%s", phrase_value(UNIT_RATE, top).text).text);
     json_end(json);
 }
 
@@ -242,15 +168,9 @@ void lanes_put(const struct run *run, const struct facts *facts, const struct co
     put_bands(run, json);
     put_times(json, course);
     json_begin_array(json, "lanes");
+    strips_put(facts, json);
     if (course->ok + course->failed > 0) {
-        put_lane(json, course, before, LANE_SUCCESS);
-        for (uint32_t row = 0; facts->sides != NULL && row < facts->sides->count; row++) {
-            put_side(json, facts, row);
-        }
         put_lane(json, course, before, LANE_P99);
-    }
-    if (facts->stale_share > 0) {
-        put_stale_reads(json, facts, course);
     }
     if (course->has_backlog) {
         put_lane(json, course, before, LANE_BACKLOG);

@@ -131,7 +131,7 @@ void canvas_hover(struct canvas *canvas, struct rect rect, const char *format, .
 
 /*
  * What a click in a window refers to: a node, an event at a node, a time on a horizontal axis, a control of the
- * window, or on the stage the countdown around a node, a message, the step to another key, or a wall.
+ * window, or on the stage the countdown around a node, a message, the step to another key, a wall, or a user.
  */
 enum target_kind {
     TARGET_NODE,
@@ -141,14 +141,15 @@ enum target_kind {
     TARGET_COUNTDOWN,
     TARGET_MESSAGE,
     TARGET_KEY,
-    TARGET_WALL
+    TARGET_WALL,
+    TARGET_USER
 };
 struct canvas_target {
     struct rect rect;
     enum target_kind kind;
     uint32_t node; /* node id; for an item, its kind */
     /* For an event, its time; for an axis, its ends from left to right; for an item, its number; for a message, its
-     * arrival and its number in the moment; for a key, -1 or 1. */
+     * arrival and its number in the moment; for a key, -1 or 1; for a user, its region. */
     int64_t at, until;
 };
 void canvas_target(struct canvas *canvas, const struct canvas_target *target);

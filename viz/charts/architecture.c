@@ -4,7 +4,7 @@
 #include "viz/charts/architecture_internal.h"
 #include "viz/charts/chart.h"
 #include "viz/charts/charts.h"
-#include "viz/charts/cluster/cluster_view_internal.h"
+#include "viz/charts/node_mark.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -38,7 +38,7 @@ static double draw_marks(const struct architecture_chart *chart, const struct ar
     if (part->count * step <= most) {
         for (uint32_t i = 0; i < part->count; i++) {
             struct point at = {right - radius - 4 - (part->count - 1 - i) * step, y};
-            cluster_view_look(chart->canvas, at, radius, &part->looks[i], 1);
+            node_mark_draw(chart->canvas, at, radius, &(struct node_mark){.look = part->looks[i]}, 1);
         }
         return part->count * step;
     }

@@ -59,10 +59,7 @@ double request_lanes_height(const struct request_marks *marks) {
 }
 
 /* The whole run decides which lanes are most affected, so that they stay while the view moves. */
-static uint32_t choose_lanes(const struct lanes_view *view, struct shown_lane *lanes) {
-    const struct request_marks *marks = view->marks;
-    const uint32_t most = request_lanes_are_compact(view) ? (uint32_t)fmax(view->plot.height / LEAST_COMPACT, 1)
-                                                          : full_lanes_that_fit(view);
+uint32_t request_lanes_choose(const struct request_marks *marks, uint32_t most, uint32_t members[CHOICE_MOST_REGIONS]) {
     uint64_t harms[CHOICE_MOST_REGIONS] = {0};
     uint32_t count = 0, rest = 0;
     for (uint32_t i = 0; i < marks->count && marks->lane_count > most; i++) {
@@ -77,13 +74,13 @@ static uint32_t choose_lanes(const struct lanes_view *view, struct shown_lane *l
             worse += harms[other] > harms[i] || (other < i && harms[other] == harms[i]);
         }
         if (marks->lane_count <= most || worse + 1 < most) {
-            lanes[count++] = (struct shown_lane){.members = 1u << i};
+            members[count++] = 1u << i;
         } else {
             rest |= 1u << i;
         }
     }
     if (rest != 0) {
-        lanes[count++] = (struct shown_lane){.members = rest};
+        members[count++] = rest;
     }
     return count;
 }
@@ -277,12 +274,12 @@ static const struct request_lane *only_member(const struct drawing *it, const st
     return __builtin_popcount(lane->members) == 1 ? &it->view->marks->lanes[__builtin_ctz(lane->members)] : NULL;
 }
 
-static struct phrase name_of(const struct drawing *it, const struct shown_lane *lane) {
-    const uint32_t count = (uint32_t)__builtin_popcount(lane->members);
+struct phrase request_lane_name(const struct request_marks *marks, uint32_t members) {
+    const uint32_t count = (uint32_t)__builtin_popcount(members);
     if (count == 1) {
-        return only_member(it, lane)->name;
+        return marks->lanes[__builtin_ctz(members)].name;
     }
-    return count == it->view->marks->lane_count ? phrase_of("all clients") : phrase_of("%u others", count);
+    return count == marks->lane_count ? phrase_of("all clients") : phrase_of("%u others", count);
 }
 
 /* The most important lines come first, because a low lane has room only for those. */
@@ -348,7 +345,7 @@ static void draw_name(const struct drawing *it, const struct shown_lane *lane, b
     static const char band_name[] = "not served";
     const double left = lane->band.x - it->view->name_room, y = lane->band.y + lane->band.height / 2;
     const enum type_style style = is_compact ? TYPE_SMALL_STRONG : TYPE_STRONG;
-    const struct phrase name = name_of(it, lane);
+    const struct phrase name = request_lane_name(it->view->marks, lane->members);
     const struct rect drawn =
         canvas_text_within(it->canvas, left, y, it->view->name_room - 6, ANCHOR_START, style, INK_TEXT, name.text);
     if (!is_compact && drawn.width + canvas_measure(it->canvas, TYPE_AXIS, band_name) + 14 <= it->view->name_room) {
@@ -397,27 +394,34 @@ static struct drawing begin_drawing(struct canvas *canvas, const struct lanes_vi
     return it;
 }
 
+void request_lane_draw_compact(struct canvas *canvas, const struct lanes_view *view, uint32_t members) {
+    const struct drawing it = begin_drawing(canvas, view);
+    draw_compact(&it, &(struct shown_lane){.members = members, .band = view->plot});
+}
+
 void request_lanes_draw(struct canvas *canvas, const struct lanes_view *view) {
-    struct shown_lane lanes[CHOICE_MOST_REGIONS];
-    const uint32_t count = choose_lanes(view, lanes);
     const bool is_compact = request_lanes_are_compact(view);
+    const uint32_t most = is_compact ? (uint32_t)fmax(view->plot.height / LEAST_COMPACT, 1) : full_lanes_that_fit(view);
+    uint32_t members[CHOICE_MOST_REGIONS];
+    const uint32_t count = request_lanes_choose(view->marks, most, members);
     const double step = view->plot.height / count;
     struct drawing it = begin_drawing(canvas, view);
     it.latency = latency_axis(&it);
     for (uint32_t i = 0; i < count; i++) {
         const struct rect row = {view->plot.x, round(view->plot.y + i * step), view->plot.width, floor(step)};
-        count_harm(&it, &lanes[i]);
+        struct shown_lane lane = {.members = members[i]};
+        count_harm(&it, &lane);
         if (is_compact) {
-            lanes[i].band = (struct rect){row.x, row.y, row.width, fmax(row.height - 3, 1)};
-            draw_compact(&it, &lanes[i]);
+            lane.band = (struct rect){row.x, row.y, row.width, fmax(row.height - 3, 1)};
+            draw_compact(&it, &lane);
         } else {
-            draw_full(&it, &lanes[i], row);
+            draw_full(&it, &lane, row);
         }
         if (view->name_room > 0) {
-            draw_name(&it, &lanes[i], is_compact);
+            draw_name(&it, &lane, is_compact);
         }
         if (view->figure_room > 0) {
-            draw_figures(&it, &lanes[i], row);
+            draw_figures(&it, &lane, row);
         }
     }
 }

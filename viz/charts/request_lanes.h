@@ -29,4 +29,11 @@ bool request_lanes_are_compact(const struct lanes_view *view);
 void request_lanes_key(struct canvas *canvas, struct rect line, const struct lanes_view *view,
                        const char *const names[GROUP_COUNT]);
 
+/* For a page, which lays out single lanes itself. A lane of the picture has a bit for each lane of the marks that it
+ * combines. Returns how many there are. */
+uint32_t request_lanes_choose(const struct request_marks *marks, uint32_t most, uint32_t members[CHOICE_MOST_REGIONS]);
+struct phrase request_lane_name(const struct request_marks *marks, uint32_t members);
+void request_lane_draw_compact(struct canvas *canvas, const struct lanes_view *view,
+                               uint32_t members); /* fills the plot */
+
 #endif

@@ -225,7 +225,7 @@ static double wanted_height(const struct facts *facts, enum row_kind kind) {
     case ROW_REQUESTS:
         return facts->marks != NULL ? request_lanes_height(facts->marks) : 0;
     case ROW_SIDES: /* several lanes already show who is served */
-        return facts->marks == NULL || facts->marks->lane_count == 1 ? timeline_sides_height(facts) : 0;
+        return timeline_sides_height(facts);
     case ROW_BACKLOG:
         return facts->course != NULL ? 28 : 0;
     case ROW_THROUGHPUT:

@@ -208,7 +208,7 @@ void timeline_draw_leaders(const struct timeline *line, struct rect row) {
         const char *name = leadership->leader < facts->node_count ? facts->nodes[leadership->leader].name : "?";
         /* The bar is opaque, because a fault band showing through would look like another leader. */
         canvas_rect(line->canvas, bar, pen_fill(INK_PAPER, 1));
-        canvas_rect(line->canvas, bar, pen_fill(INK_SKY, leadership->leader % 2 == 0 ? 0.55 : 0.3));
+        canvas_rect(line->canvas, bar, pen_fill(INK_FAINT, leadership->leader % 2 == 0 ? 0.3 : 0.16));
         name_leader(line, bar, name, leadership);
         if (bar.width < 2) {
             continue; /* too small to hover over */

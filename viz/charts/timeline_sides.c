@@ -1,31 +1,40 @@
-/* The rows of a timeline for the sides of partitions: what each serves, and which of its reads are stale. */
+#include "viz/charts/timeline_sides.h"
+
 #include "sim/base/memory.h"
 #include "viz/charts/ribbon.h"
 #include "viz/charts/timeline_internal.h"
 #include "viz/run/fact_sides.h"
+#include "viz/run/request_marks.h"
 
 #include <math.h>
 #include <stdlib.h>
 
 enum { LANE = 19, LANE_GAP = 3, LEAST_FOR_TEXT = 13, BESIDE = 8 };
 
-double timeline_sides_height(const struct facts *facts) {
-    return facts->sides != NULL ? facts->sides->count * LANE : 0;
+uint32_t timeline_side_count(const struct facts *facts) {
+    const bool has_lanes = facts->marks != NULL && facts->marks->lane_count > 1;
+    return facts->sides != NULL && !has_lanes ? facts->sides->count : 0;
 }
 
-/* Outlines the times in which the side exists. Returns the smallest rectangle around them; without any, its width is
- * negative. */
-static struct rect draw_periods(const struct timeline *line, uint32_t row, struct rect lane) {
-    const struct facts *facts = line->facts;
+double timeline_sides_height(const struct facts *facts) {
+    return timeline_side_count(facts) * LANE;
+}
+
+static double x_of(const struct facts *facts, struct rect lane, sim_time at) {
+    return lane.x + lane.width * (double)(at - facts->begins) / (double)facts->duration;
+}
+
+/* Outlines the times in which the side exists. */
+static struct rect draw_periods(struct canvas *canvas, const struct facts *facts, uint32_t row, struct rect lane) {
     double first = lane.x + lane.width, last = lane.x - 1;
     for (uint32_t i = 0; i < facts->sides->period_count; i++) {
         const struct side_period *it = &facts->sides->periods[i];
-        const double left = fmax(timeline_x(line, it->from - facts->begins), lane.x);
-        const double right = fmin(timeline_x(line, it->until - facts->begins), lane.x + lane.width);
+        const double left = fmax(x_of(facts, lane, it->from), lane.x);
+        const double right = fmin(x_of(facts, lane, it->until), lane.x + lane.width);
         if (it->side == row && right > left && right > last + 0.5) {
             const struct rect bar = {left, lane.y, right - left, lane.height};
-            canvas_rect(line->canvas, bar, pen_fill(INK_PAPER, 1));
-            canvas_rect(line->canvas, bar, pen_line(INK_LINE, 1));
+            canvas_rect(canvas, bar, pen_fill(INK_PAPER, 1));
+            canvas_rect(canvas, bar, pen_line(INK_LINE, 1));
             first = fmin(first, left);
             last = right;
         }
@@ -34,8 +43,7 @@ static struct rect draw_periods(const struct timeline *line, uint32_t row, struc
 }
 
 /* Stale reads are a part of what is served, so they cover their share of the ribbon from the top. */
-static void draw_operations(const struct timeline *line, uint32_t row, struct rect lane) {
-    const struct facts *facts = line->facts;
+static void draw_operations(struct canvas *canvas, const struct facts *facts, uint32_t row, struct rect lane) {
     const double duration = fact_seconds(facts->duration);
     const struct slices slices = slices_of(duration, lane.width / 2);
     const sim_time length = (sim_time)ceil(slices.seconds * slices.count * 1e9);
@@ -50,7 +58,7 @@ static void draw_operations(const struct timeline *line, uint32_t row, struct re
         if (end > first) {
             const double seconds = fmin(end * slices.seconds, duration) - first * slices.seconds;
             const struct rect part = {lane.x + first * width, lane.y, seconds / duration * lane.width, lane.height};
-            ribbon_draw(line->canvas, part, &outcomes[first], (struct slices){slices.seconds, end - first}, seconds);
+            ribbon_draw(canvas, part, &outcomes[first], (struct slices){slices.seconds, end - first}, seconds);
         }
     }
     for (uint32_t i = 0; i < slices.count; i++) {
@@ -58,12 +66,18 @@ static void draw_operations(const struct timeline *line, uint32_t row, struct re
             const double share = (double)counts[i].stale / (counts[i].served + counts[i].failed + counts[i].unknown);
             const double left = round(lane.x + i * width),
                          right = round(fmin(lane.x + (i + 1) * width, lane.x + lane.width));
-            canvas_rect(line->canvas, (struct rect){left, lane.y, fmax(right - left, 1), fmax(share * lane.height, 3)},
+            canvas_rect(canvas, (struct rect){left, lane.y, fmax(right - left, 1), fmax(share * lane.height, 3)},
                         pen_fill(INK_PURPLE, 1));
         }
     }
     free(outcomes);
     free(counts);
+}
+
+struct rect timeline_side_draw(struct canvas *canvas, const struct facts *facts, uint32_t row, struct rect lane) {
+    const struct rect used = draw_periods(canvas, facts, row, lane);
+    draw_operations(canvas, facts, row, lane);
+    return used;
 }
 
 /* The summary stands beside the side's periods, or in them if they are empty. */
@@ -91,8 +105,7 @@ void timeline_draw_sides(const struct timeline *line, double left, struct rect r
     for (uint32_t i = 0; i < sides->count; i++) {
         const struct fact_side *side = &sides->rows[i];
         const struct rect lane = {row.x, round(row.y + i * step), row.width, round(step - fmin(LANE_GAP, step / 4))};
-        const struct rect used = draw_periods(line, i, lane);
-        draw_operations(line, i, lane);
+        const struct rect used = timeline_side_draw(line->canvas, line->facts, i, lane);
         canvas_hover(line->canvas, lane, "side of %s: %s", side->name.text, side->summary.text);
         if (step < LEAST_FOR_TEXT) {
             continue;

@@ -33,6 +33,12 @@ static void begin_event(struct race *race, struct edit *edit) {
     }
 }
 
+/* The next election, or the handover that follows it at once; SIM_NEVER: there is none. */
+static sim_time last_election(const struct side *side, sim_time after) {
+    const sim_time first = race_next_election(side, after), second = race_next_election(side, first);
+    return second != SIM_NEVER && second - first < AFTER_ELECTION + SCORED_TIME ? second : first;
+}
+
 /* Plays until clients have given up or an election has ended, and the scores show only the time since then. */
 static void commit_fault(struct edit *edit) {
     struct race *race = edit->race;
@@ -42,7 +48,7 @@ static void commit_fault(struct edit *edit) {
     const sim_time deadline = race->sides[0].scenario->workloads[0].policy.deadline;
     sim_time wait = deadline < LONGEST_WAIT ? deadline : LONGEST_WAIT;
     for (uint32_t side = 0; side < race->side_count; side++) {
-        const sim_time election = race_next_election(&race->sides[side], race_now(race)) - race_now(race);
+        const sim_time election = last_election(&race->sides[side], race_now(race)) - race_now(race);
         if (election < LONGEST_ELECTION && election + AFTER_ELECTION > wait) {
             wait = election + AFTER_ELECTION;
         }

@@ -16,23 +16,7 @@ struct panel {
     /* The same run again, up to the race's moment. A page has no room for the checkpoints of two playbacks. */
     struct run *again;
     struct tracer *tracer;
-    struct phrase *names; /* by node */
 };
-
-/* A row has the name that its node has on the map: "Tokyo", or "Tokyo/4" for store/4 if it is not alone there. */
-static void name_rows(const struct race *race, uint32_t side, struct panel *panel) {
-    const struct scenario *scenario = race->sides[side].scenario;
-    panel->names = memory_new(scenario->node_count, sizeof *panel->names);
-    for (node_id node = 0; node < scenario->node_count; node++) {
-        const struct map_place *place = &race->map->places[race->map->place_of[side][node]];
-        const uint32_t number = node - node_system(scenario, node)->first_node + 1;
-        if (place->is_region) {
-            panel->names[node] =
-                place->nodes[side] == 1 ? phrase_of("%s", place->label) : phrase_of("%s/%u", place->label, number);
-            panel->facts->nodes[node].name = panel->names[node].text;
-        }
-    }
-}
 
 static void stop_repeating(struct panel *panel) {
     if (panel->again != NULL) {
@@ -61,7 +45,6 @@ static void panel_free(struct panel *panel) {
         facts_free(panel->facts);
         run_free(panel->run);
         stage_log_free(panel->log);
-        free(panel->names);
         free(panel);
     }
 }
@@ -80,7 +63,6 @@ static struct panel *panel_new(const struct race *race, uint32_t side) {
     run_conclude(panel->run);
     panel->facts = facts_of_run(panel->run);
     world_shrink(panel->run->world);
-    name_rows(race, side, panel);
     const uint32_t system = stage_main_system(panel->run);
     if (system != UINT32_MAX) {
         const struct stage_wish wish = {.has_key = true, .key = race_key(scenario, OP_WRITE), .is_own_key = true};

@@ -1,5 +1,6 @@
 /* Draws one design on its map. */
 #include "sim/base/memory.h"
+#include "viz/charts/node_mark.h"
 #include "viz/race/race_internal.h"
 
 #include <math.h>
@@ -85,11 +86,6 @@ static struct rect find_room(struct view *view, struct rect wanted) {
     }
     take(view, best);
     return best;
-}
-
-static void draw_cross(struct canvas *canvas, struct point at, double size, struct pen pen) {
-    canvas_line(canvas, at.x - size, at.y - size, at.x + size, at.y + size, pen);
-    canvas_line(canvas, at.x - size, at.y + size, at.x + size, at.y - size, pen);
 }
 
 /* ---- Links ---- */
@@ -179,7 +175,7 @@ static struct point mark_cut_links(const struct view *view, uint32_t fault) {
                 at = on_canvas(view->area,
                                map_along(view->map, place_of[a], place_of[b], on_map(view->race, view->side, a),
                                          on_map(view->race, view->side, b), 0.3));
-                draw_cross(view->canvas, at, 6, pen_line(INK_VERMILION, 3));
+                cross_draw(view->canvas, at, 6, pen_line(INK_VERMILION, 3));
                 race_target(view->canvas, around(at, 12), RACE_WALL, view->side, fault);
             }
         }
@@ -189,37 +185,16 @@ static struct point mark_cut_links(const struct view *view, uint32_t fault) {
 
 /* ---- Places ---- */
 
-static void draw_crown(struct canvas *canvas, struct point at) {
-    const struct point corners[] = {{at.x - 6, at.y + 4}, {at.x - 7, at.y - 4}, {at.x - 3, at.y},    {at.x, at.y - 5},
-                                    {at.x + 3, at.y},     {at.x + 7, at.y - 4}, {at.x + 6, at.y + 4}};
-    canvas_circle(canvas, at.x, at.y, 9, pen_fill(INK_PAPER, 1));
-    canvas_path(canvas, corners, sizeof corners / sizeof corners[0], true, pen_fill(INK_TEXT, 1));
-}
-
 /* A node without the key shows the first letters of its system, if there are several. */
-static void draw_disc(const struct view *view, const struct node_state *state, struct point at, double radius) {
-    struct canvas *canvas = view->canvas;
-    if (state->value == VALUE_NONE) {
-        const struct scenario *scenario = view->own->scenario;
-        const char *system = node_system(scenario, state->node)->name, *dash = strrchr(system, '-');
-        const char *name = dash != NULL && dash[1] != '\0' ? dash + 1 : system; /* "feed-store" beside "feed" */
-        canvas_circle(canvas, at.x, at.y, radius, pen_fill(INK_AREA, 1));
-        canvas_circle(canvas, at.x, at.y, radius, pen_line(state->is_up ? INK_FAINT : INK_VERMILION, 1.5));
-        if (state->is_up && !state->is_paused) {
-            int letters = 5;
-            while (letters > 1 &&
-                   canvas_measure(canvas, TYPE_AXIS, phrase_of("%.*s", letters, name).text) > 2 * radius - 1) {
-                letters--;
-            }
-            canvas_text(canvas, at.x, at.y, ANCHOR_MIDDLE, TYPE_AXIS, INK_TEXT,
-                        scenario->system_count > 1 ? phrase_of("%.*s", letters, name).text : "–");
-        }
-        return;
+static struct phrase node_text(const struct view *view, const struct node_state *state, double radius) {
+    const struct scenario *scenario = view->own->scenario;
+    if (state->value != VALUE_NONE) {
+        return phrase_of("%d", state->value);
     }
-    const enum ink ink = stage_value_ink((uint32_t)state->value);
-    canvas_circle(canvas, at.x, at.y, radius, pen_fill(ink, 1));
-    canvas_text(canvas, at.x, at.y, ANCHOR_MIDDLE, radius >= 17 && state->value < 100 ? TYPE_TITLE : TYPE_STRONG,
-                ink == INK_ORANGE || ink == INK_SKY ? INK_ON_ORANGE : INK_ON_BLUE, phrase_of("%d", state->value).text);
+    if (scenario->system_count == 1) {
+        return phrase_of("–");
+    }
+    return node_mark_letters(view->canvas, radius, node_system(scenario, state->node)->name);
 }
 
 /* By a fault that has no other mark, such as a stalled disk. */
@@ -238,37 +213,28 @@ static void draw_node(const struct view *view, node_id node) {
     const struct node_state *state = &view->states[node];
     const struct point at = endpoint_point(view->race, view->side, node);
     const double radius = map_node_radius(view->map, view->map->place_of[view->side][node]);
-    const bool leads = state->is_up && state->role == ROLE_LEADER && node_system(view->own->scenario, node)->nodes > 1;
-    canvas_circle(canvas, at.x, at.y, radius + 4, pen_fill(INK_PAPER, 1));
-    draw_disc(view, state, at, radius);
-    if (!state->is_up) {
-        draw_cross(canvas, at, radius * 0.4, pen_line(INK_VERMILION, 2.5));
-    } else if (state->is_paused) {
-        canvas_circle(canvas, at.x, at.y, radius - 1, pen_fill(INK_AREA, 1));
-        canvas_rect(canvas, (struct rect){at.x - 5, at.y - 6, 3.5, 12}, pen_fill(INK_TEXT, 1));
-        canvas_rect(canvas, (struct rect){at.x + 1.5, at.y - 6, 3.5, 12}, pen_fill(INK_TEXT, 1));
-    }
-    if (leads || (state->is_up && state->role == ROLE_CANDIDATE)) {
-        canvas_circle(canvas, at.x, at.y, radius + 4, (struct pen){INK_TEXT, 1.8, 1, leads ? 0 : 3});
+    const struct phrase text = node_text(view, state, radius);
+    const bool has_peers = node_system(view->own->scenario, node)->nodes > 1;
+    struct node_mark mark = {.look = {state->is_up, state->is_paused, has_peers ? state->role : ROLE_NONE},
+                             .text = text.text};
+    if (state->value != VALUE_NONE) {
+        mark.fill = pen_fill(value_ink((uint32_t)state->value), 1);
     }
     if (state->countdown.due > view->now && state->countdown.whole > 0) {
-        const double left = fmin((double)(state->countdown.due - view->now) / (double)state->countdown.whole, 1);
-        canvas_arc(canvas, at.x, at.y, radius + 4, -M_PI / 2, (left - 0.25) * 2 * M_PI, pen_line(INK_FAINT, 4.5));
+        mark.time_left = (double)(state->countdown.due - view->now) / (double)state->countdown.whole;
     }
-    if (leads) {
-        draw_crown(canvas, (struct point){at.x + (radius + 5) * 0.85, at.y - (radius + 5) * 0.55});
-    }
+    canvas_circle(canvas, at.x, at.y, radius + 4, pen_fill(INK_PAPER, 1));
+    node_mark_draw(canvas, at, radius, &mark, 1);
     if (is_troubled(view, node)) {
-        canvas_circle(canvas, at.x - radius, at.y - radius * 0.6, 8, pen_fill(INK_ORANGE, 1));
-        canvas_text(canvas, at.x - radius, at.y - radius * 0.6, ANCHOR_MIDDLE, TYPE_SMALL_STRONG, INK_ON_ORANGE, "!");
+        canvas_circle(canvas, at.x - radius, at.y - radius * 0.6, 8, pen_fill(INK_VERMILION, 1));
+        canvas_text(canvas, at.x - radius, at.y - radius * 0.6, ANCHOR_MIDDLE, TYPE_SMALL_STRONG, INK_ON_BLUE, "!");
     }
     race_target(canvas, around(at, radius + 3), RACE_NODE, view->side, node);
 }
 
 static void draw_user(const struct view *view, uint32_t place) {
     const struct point at = on_canvas(view->area, map_user_point(view->map, place));
-    map_draw_user(view->canvas, at);
-    race_target(view->canvas, (struct rect){at.x - 22, at.y - 16, 44, 34}, RACE_USER, view->side, place);
+    race_target(view->canvas, map_draw_user(view->canvas, at), RACE_USER, view->side, place);
 }
 
 static void draw_name(const struct view *view, uint32_t place) {
@@ -302,7 +268,7 @@ static struct point along_message(const struct view *view, const struct race_mes
 }
 
 static enum ink ink_of(const struct race_request *request) {
-    return request->is_write ? stage_value_ink(request->number) : INK_TEXT;
+    return request->is_write ? value_ink(request->number) : INK_BLUE;
 }
 
 static double share_gone(const struct view *view, const struct race_message *message) {
@@ -372,7 +338,7 @@ static struct point draw_if_lost(struct view *view, const struct race_message *m
     }
     if (alpha > 0) {
         canvas_circle(view->canvas, at.x, at.y, 8, pen_fill(INK_PAPER, alpha));
-        draw_cross(view->canvas, at, 4, (struct pen){INK_TEXT, 2, alpha, 0});
+        cross_draw(view->canvas, at, 4, (struct pen){INK_TEXT, 2, alpha, 0});
     }
     return (struct point){NAN, NAN};
 }
@@ -487,7 +453,7 @@ static void draw_fan_out(struct view *view) {
         const bool has_it = (i + 1) * last->followers <= last->reached * dots;
         const uint64_t row = i / COLUMNS;
         canvas_circle(view->canvas, box.x + 3 + (double)(i % COLUMNS * PITCH), box.y + 27 + (double)(row * PITCH), 2.6,
-                      pen_fill(has_it ? stage_value_ink(post->number) : INK_LINE, 1));
+                      pen_fill(has_it ? value_ink(post->number) : INK_LINE, 1));
     }
     take(view, box);
 }
@@ -583,7 +549,7 @@ void map_draw(struct canvas *canvas, const struct race *race, uint32_t side) {
     draw_fan_out(&view);
     for (uint32_t place = 0; place < view.map->count; place++) {
         const bool is_offered = view.map->count <= MAP_FEW_PLACES || place == race->focus;
-        draw_answer(&view, place, newest == NULL && is_offered && view.map->places[place].clients[side] > 0);
+        draw_answer(&view, place, is_offered && view.map->places[place].clients[side] > 0);
     }
     for (uint32_t i = 0; i < wall_count; i++) {
         const double above_link = view.area.y + view.area.height - 36; /* "Look inside" may stand there */

@@ -242,7 +242,7 @@ void race_open_player(struct race *race, uint32_t side) {
         &(struct player_options){.models = race->options.models, .running = race->options.running, .has_back = true});
     player_seek(race->inside, race_now(race));
     if (!race_is_feed(race) && race->sides[side].recording->request_count > 0) {
-        player_follow_key(race->inside, race_key(design, OP_WRITE));
+        player_follow_own_key(race->inside, race_key(design, OP_WRITE));
     }
     race->has_new_map = true;
 }

@@ -3,6 +3,7 @@
 #include "sim/account/service/counting.h"
 #include "sim/base/memory.h"
 #include "sim/scenario/designs.h"
+#include "viz/charts/node_mark.h"
 #include "viz/charts/request_lanes.h"
 #include "viz/race/race_internal.h"
 
@@ -214,7 +215,7 @@ static void draw_events(struct canvas *canvas, const struct race *race, struct r
     for (const struct race_request *it = recording->requests; it < recording->requests + recording->request_count;
          it++) {
         canvas_circle(canvas, x_of(race, band, it->at), band.y - 5, 3.2,
-                      it->is_write ? pen_fill(stage_value_ink(it->number), 1) : pen_line(INK_TEXT, 1.3));
+                      it->is_write ? pen_fill(value_ink(it->number), 1) : pen_line(INK_BLUE, 1.5));
     }
 }
 
@@ -262,6 +263,10 @@ void race_timeline_draw(struct canvas *canvas, const struct race *race) {
     canvas_text(canvas, area.x, top + BAND_HEIGHT / 2.0, ANCHOR_START, TYPE_AXIS, INK_FAINT,
                 race->layout.is_stacked ? seed.text
                                         : phrase_of("%s, %s", phrase_clock(race_duration(race)).text, seed.text).text);
+    if (x_of(race, axis, race->sides[0].scenario->warmup) - axis.x > 60) {
+        canvas_text(canvas, axis.x + 4, top + (BAND_HEIGHT + axis.height) / 2, ANCHOR_START, TYPE_AXIS, INK_FAINT,
+                    "warm-up");
+    }
     draw_events(canvas, race, (struct rect){axis.x, top, axis.width, BAND_HEIGHT});
     canvas_line(canvas, x, top - 1, x, top + axis.height + 2, pen_line(INK_TEXT, 1.8));
     race_target(canvas, (struct rect){axis.x, area.y, axis.width, area.height}, RACE_TIMELINE, 0, 0);

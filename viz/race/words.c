@@ -584,7 +584,7 @@ void race_headline(const struct race *race, uint32_t side, struct phrase *headli
         tell_fault(race, side, fault, invitation, headline, sentence);
     } else if (request != NULL) {
         const bool is_over = request->ended <= race_now(race);
-        const struct phrase election = is_over ? election_words(race, side, NULL, request->ended) : (struct phrase){""};
+        const struct phrase election = is_over ? election_words(race, side, NULL, request->at) : (struct phrase){""};
         tell_request(race, side, request, headline, sentence);
         *sentence = election.text[0] != '\0' ? election : *sentence;
     } else if (is_edited && decisive[0] != '\0') { /* a change may have had an odd effect */

@@ -111,9 +111,10 @@ static uint32_t choose_columns(struct stage *stage, const struct moment *moment,
             high = known > high ? known : high;
         }
     }
-    if (own != 0) {
+    if (own != 0 && own <= low) {
         low = own;
-        high = own > high ? own : high;
+    } else if (own != 0) {
+        high = own;
     }
     low = low < high ? low : high;
     const bool has_gap = high - low > 8;
@@ -169,7 +170,7 @@ static void add_probed_log(struct stage *stage, const struct run *run, node_id i
                         &(struct stage_mark){.kind = STAGE_CELL,
                                              .text = text,
                                              .title = "Logs",
-                                             .legend = "colour and number: the leadership that added the entry · "
+                                             .legend = "number: the leadership that added the entry · "
                                                        "hollow: not known to be committed",
                                              .index = stage->columns[c],
                                              .failed = is_contradicted(stage, moment, id, stage->columns[c]),
@@ -259,6 +260,10 @@ struct stage *stage_new(const struct run *run, const struct moment *moment, cons
     for (node_id id = script->first; id < script->first + script->node_count; id++) {
         if (stage_find(stage, STAGE_CELL, id) == NULL) {
             add_probed_log(stage, run, id, moment);
+        }
+        if (script->wish.is_own_key && moment->nodes[id].look.is_up) {
+            struct stage_copy *copy = &stage->own_copies[id - script->first];
+            copy->is_kept = cluster_peek(run->cluster, id, stage->key, &copy->value);
         }
         stage->skews[id - script->first] = cluster_wall(run->cluster, id) - moment->at;
     }

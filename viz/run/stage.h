@@ -7,6 +7,11 @@
 
 enum { STAGE_COLUMNS = 14, STAGE_NAME_BYTES = 32 };
 
+struct stage_copy {
+    bool is_kept;  /* by this node, which is up */
+    int64_t value; /* 0: the key is empty */
+};
+
 struct stage {
     const struct stage_script *script;
     sim_time at;
@@ -16,6 +21,7 @@ struct stage {
     struct stage_span plain, keyed;  /* the marks so far without a key, and those of `key` */
     const struct fact_fault *faults[STAGE_MOST_NODES]; /* that slows or has damaged each node; or NULL */
     sim_time skews[STAGE_MOST_NODES];                  /* how far each node's clock is ahead */
+    struct stage_copy own_copies[STAGE_MOST_NODES];    /* of the user's own key, if the stage follows that */
 };
 
 /* Whether a node of the system that is up publishes marks. */

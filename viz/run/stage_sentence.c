@@ -16,7 +16,7 @@ static struct stage_sentence sentence_of(const char *text, const char *note) {
 }
 
 static const char *name_of(const struct stage *stage, node_id node) {
-    return stage->script->facts->nodes[node].name;
+    return stage_script_name(stage->script, node);
 }
 
 /* "store/1 and store/4" */

@@ -1,4 +1,5 @@
-/* The menu that a click on a node opens: what can be done to it. The run waits while the menu is open. */
+/* The menu that a click on a node or a user opens. It says what can be done there. The run waits while the menu is
+ * open. */
 #include "viz/window/player_internal.h"
 
 #include <ctype.h>
@@ -6,9 +7,9 @@
 
 enum { ROW = 36 /* enough for a finger */, EDGE = 14, KEY_ROOM = 34, MOST_ROWS = 7 };
 
-void menu_open(struct player *player, struct rect node) {
+void menu_open(struct player *player, const struct canvas_target *target) {
     player->shows_menu = true;
-    player->menu_of = node;
+    player->menu_of = *target;
     player->was_playing = player->is_playing;
     player_play(player, false);
 }
@@ -20,6 +21,16 @@ bool menu_close(struct player *player) {
     return was_open;
 }
 
+struct user_action menu_action(const struct player *player, enum player_key key, bool is_in_menu) {
+    struct user_action action = {.kind = action_of_key(key), .node = player->node, .key = staging_key(player)};
+    if (is_in_menu && player->menu_of.kind == TARGET_USER && (key == PLAYER_WRITE || key == PLAYER_READ)) {
+        action.node = player->menu_of.node;
+        action.is_from_region = true;
+        action.region = (uint32_t)player->menu_of.at;
+    }
+    return action;
+}
+
 static bool has_fault_now(const struct player *player) {
     const struct facts *facts = player->loaded->facts;
     bool has = false;
@@ -27,6 +38,19 @@ static bool has_fault_now(const struct player *player) {
         has = has || (facts->faults[i].from <= player_now(player) && facts->faults[i].until > player_now(player));
     }
     return has;
+}
+
+/* "": the menu lacks this row. */
+static struct phrase row_words(const struct player *player, enum player_key key) {
+    const struct user_action action = menu_action(player, key, true);
+    struct phrase words = {""};
+    if (action.is_from_region) {
+        return user_action_from_region(player->loaded, &action);
+    }
+    if (player->menu_of.kind == TARGET_NODE && (key != PLAYER_HEAL || has_fault_now(player))) {
+        user_action_offer(player->loaded, action.kind, player->node, words.text, sizeof words.text);
+    }
+    return words;
 }
 
 /* The place near the node that covers the fewest labels; the nearest of several such places. */
@@ -61,20 +85,19 @@ void menu_draw(struct canvas *canvas, const struct player *player) {
     static const enum player_key offered[MOST_ROWS] = {PLAYER_WRITE, PLAYER_READ, PLAYER_CRASH, PLAYER_SLOW_NODE,
                                                        PLAYER_CUT,   PLAYER_HALT, PLAYER_HEAL};
     enum player_key keys[MOST_ROWS];
-    char texts[MOST_ROWS][96];
+    struct phrase texts[MOST_ROWS];
     uint32_t count = 0;
     double widest = 0;
     for (int i = 0; i < MOST_ROWS; i++) {
-        if ((offered[i] != PLAYER_HEAL || has_fault_now(player)) &&
-            user_action_offer(player->loaded, action_of_key(offered[i]), player->node, texts[count], sizeof texts[0]) !=
-                NULL) {
-            texts[count][0] = (char)toupper((unsigned char)texts[count][0]);
-            widest = fmax(widest, canvas_measure(canvas, TYPE_BODY, texts[count]));
+        texts[count] = row_words(player, offered[i]);
+        if (texts[count].text[0] != '\0') {
+            texts[count].text[0] = (char)toupper((unsigned char)texts[count].text[0]);
+            widest = fmax(widest, canvas_measure(canvas, TYPE_BODY, texts[count].text));
             keys[count++] = offered[i];
         }
     }
-    const struct rect box =
-        place_menu(canvas, player->menu_of, fmin(widest + 2 * EDGE + KEY_ROOM, canvas_width(canvas) - 8), count * ROW);
+    const struct rect box = place_menu(canvas, player->menu_of.rect,
+                                       fmin(widest + 2 * EDGE + KEY_ROOM, canvas_width(canvas) - 8), count * ROW);
     canvas_cover(canvas, box);
     canvas_rect(canvas, box, pen_line(INK_FAINT, 1));
     for (uint32_t i = 0; i < count; i++) {
@@ -84,7 +107,7 @@ void menu_draw(struct canvas *canvas, const struct player *player) {
             canvas_line(canvas, row.x + 1, row.y, row.x + row.width - 1, row.y, pen_line(INK_GRID, 1));
         }
         canvas_text_within(canvas, row.x + EDGE, row.y + ROW / 2.0, row.width - EDGE - KEY_ROOM, ANCHOR_START,
-                           TYPE_BODY, INK_TEXT, texts[i]);
+                           TYPE_BODY, INK_TEXT, texts[i].text);
         canvas_text(canvas, row.x + row.width - EDGE - 4, row.y + ROW / 2.0, ANCHOR_MIDDLE, TYPE_AXIS, INK_FAINT,
                     letter);
         canvas_target(canvas,

@@ -64,8 +64,8 @@ void player_title(const struct player *player, char *text, size_t size) {
              player->is_asking ? TOOLBAR_QUESTION : player->notice);
 }
 
-void player_follow_key(struct player *player, uint64_t key) {
-    player->wish = (struct stage_wish){.has_key = true, .key = key};
+void player_follow_own_key(struct player *player, uint64_t key) {
+    player->wish = (struct stage_wish){.has_key = true, .key = key, .is_own_key = true};
     staging_renew(player);
 }
 
@@ -271,9 +271,9 @@ static void look(struct player *player, enum player_key key) {
 }
 
 /* Applies a fault to the node on the page. */
-static void break_it(struct player *player, enum player_key key) {
-    struct user_action action = {.kind = action_of_key(key), .node = player->node, .key = staging_key(player)};
-    if (player->node >= player->loaded->facts->node_count) {
+static void break_it(struct player *player, enum player_key key, bool is_in_menu) {
+    struct user_action action = menu_action(player, key, is_in_menu);
+    if (action.node >= player->loaded->facts->node_count) {
         return;
     }
     if (action.kind == ACTION_SLOW) {
@@ -292,7 +292,7 @@ bool player_press(struct player *player, enum player_key key) {
         return true;
     }
     if (action_of_key(key) != ACTION_COUNT) {
-        break_it(player, key);
+        break_it(player, key, had_menu);
         player->is_playing = (player->is_playing || had_menu) &&
                              player_now(player) < player->loaded->facts->duration; /* to show what the fault does */
         return true;

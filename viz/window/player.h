@@ -27,7 +27,7 @@ void player_seek(struct player *player, sim_time at);
 void player_play(struct player *player, bool is_playing);
 /* Shows only the nodes and messages of this system. NULL, or a name that the run lacks: all systems. */
 void player_show_system(struct player *player, const char *name);
-void player_follow_key(struct player *player, uint64_t key); /* on the stage */
+void player_follow_own_key(struct player *player, uint64_t key); /* only the user writes it, as in a race */
 /* The user wants to leave. True: the player asks about unsaved changes first. */
 bool player_asks_before_leaving(struct player *player);
 enum wish player_take_wish(struct player *player); /* after a click: WISH_LEAVE, WISH_OTHER or WISH_NONE */

@@ -41,7 +41,7 @@ struct player {
     uint32_t system;              /* the only system in the cluster view, or CLUSTER_VIEW_ALL */
     bool is_part;                 /* something around the player has chosen that system, and shows the rest */
     bool shows_menu, was_playing; /* was_playing: before the menu opened */
-    struct rect menu_of;          /* the node, as it was drawn */
+    struct canvas_target menu_of; /* the node or the user, as it was drawn */
     bool is_playing, shows_space_time, shows_help;
     bool shows_architecture; /* instead of the cluster view, for a run with several systems */
     struct visible_range visible;
@@ -130,8 +130,10 @@ void timeline_panel_branches_draw(struct canvas *canvas, const struct player *pl
 
 void help_draw(struct canvas *canvas, struct rect area);
 
-void menu_open(struct player *player, struct rect node); /* for the panel's node, which is drawn there */
-bool menu_close(struct player *player);                  /* false: it was not open */
+void menu_open(struct player *player, const struct canvas_target *target); /* of a user, or of the panel's node */
+/* What the key does: to the user if `is_in_menu` and the menu is a user's, and otherwise to the panel's node. */
+struct user_action menu_action(const struct player *player, enum player_key key, bool is_in_menu);
+bool menu_close(struct player *player); /* false: it was not open */
 void menu_draw(struct canvas *canvas, const struct player *player);
 
 /* ---- The visible part of the run ---- */

@@ -30,7 +30,7 @@ static void choose_node(struct player *player, const struct canvas_target *targe
         staging_renew(player);
         snprintf(player->notice, sizeof player->notice, "Esc: back to all systems");
     } else {
-        menu_open(player, target->rect);
+        menu_open(player, target);
     }
 }
 
@@ -95,6 +95,8 @@ void player_click(struct player *player, const struct canvas *canvas, double x, 
         return;
     } else if (target->kind == TARGET_NODE) {
         choose_node(player, target);
+    } else if (target->kind == TARGET_USER) {
+        menu_open(player, target);
     } else if (target->kind == TARGET_COUNTDOWN) {
         staging_end_countdown(player, target->node);
     } else if (target->kind == TARGET_MESSAGE && player->page != PAGE_MESSAGE) {

@@ -77,7 +77,7 @@ bool staging_forget_key(struct player *player) {
     if (!player->wish.has_key) {
         return false;
     }
-    player->wish.has_key = false;
+    player->wish = (struct stage_wish){0};
     staging_renew(player);
     return true;
 }
@@ -117,6 +117,9 @@ void staging_drop_message(struct player *player, const struct canvas_target *tar
 }
 
 uint64_t staging_key(const struct player *player) {
+    if (player->wish.is_own_key) {
+        return player->wish.key;
+    }
     const bool follows = has_keys(player) && !player->script->has_spreads;
     return follows ? stage_script_key(player->script, player_now(player)) : 0;
 }

@@ -154,7 +154,8 @@ static bool find_aim(const struct loaded_run *loaded, const struct user_action *
             aim->kind = action->kind == ACTION_WRITE ? OP_POST : OP_LOAD;
         }
         const struct keys_config *keys = aim->kind == OP_POST ? &workload->feed.posters : &workload->keys;
-        aim->key = action->key >= keys->first && action->key - keys->first < keys->count ? action->key : keys->first;
+        const uint64_t count = keys->count + (workload->kind != WORKLOAD_FEED); /* with the own key of a race */
+        aim->key = action->key >= keys->first && action->key - keys->first < count ? action->key : keys->first;
         if (workload->target == loaded->facts->nodes[action->node].system && workload_can_aim(workload, aim->kind)) {
             return true;
         }
@@ -197,8 +198,25 @@ static bool add_aimed_operation(struct draft *draft, const struct user_action *a
     cJSON_AddItemToObject(entry, "at", time_of(draft));
     cJSON_AddStringToObject(entry, "operation", operation_kinds[aim.kind].name);
     cJSON_AddNumberToObject(entry, "key", (double)aim.key);
-    cJSON_AddItemToObject(entry, "through", name_of(draft, aim.through));
+    if (action->is_from_region) {
+        cJSON_AddStringToObject(entry, "from", draft->loaded->scenario->network.regions[action->region]);
+    } else {
+        cJSON_AddItemToObject(entry, "through", name_of(draft, aim.through));
+    }
     return add_operation(draft, number, entry);
+}
+
+static const char *verb_of(const struct aim *aim) {
+    return aim->kind == OP_LOAD ? "load a page" : operation_kinds[aim->kind].name;
+}
+
+struct phrase user_action_from_region(const struct loaded_run *loaded, const struct user_action *action) {
+    uint32_t number;
+    struct aim aim;
+    if (!find_aim(loaded, action, &number, &aim)) {
+        return (struct phrase){""};
+    }
+    return phrase_of("%s from %s", verb_of(&aim), loaded->facts->regions[action->region]);
 }
 
 const struct operation *user_action_operation(const struct loaded_run *loaded, const struct user_action *action,
@@ -338,6 +356,8 @@ bool user_action_write(const struct loaded_run *loaded, const struct user_action
     }
     if (action->kind == ACTION_CUT && action->is_cut != NULL) {
         name_cut(loaded, action, title, size);
+    } else if (action->is_from_region) {
+        snprintf(title, size, "%s", user_action_from_region(loaded, action).text);
     } else if (action->kind == ACTION_DROP) {
         snprintf(title, size, "drop %s to %s", action->transit->type,
                  cluster_name(loaded->run->cluster, action->transit->to));
@@ -386,8 +406,7 @@ const char *user_action_offer(const struct loaded_run *loaded, enum action_kind 
     } else if (kind == ACTION_REQUEST && loaded->facts->client_count > 0) {
         snprintf(text, size, "send a request");
     } else if (find_aim(loaded, &(struct user_action){.kind = kind, .node = node}, &workload, &aim)) {
-        snprintf(text, size, "%s through %s", aim.kind == OP_LOAD ? "load a page" : operation_kinds[aim.kind].name,
-                 name);
+        snprintf(text, size, "%s through %s", verb_of(&aim), name);
     } else if (kind == ACTION_HEAL || kind == ACTION_JOIN) {
         snprintf(text, size, "%s", kind == ACTION_HEAL ? "end all faults" : "heal the network");
     } else {

@@ -28,6 +28,8 @@ struct user_action {
     const char *timer;   /* for ACTION_FIRE; NULL: the first one that is armed */
     const bool *is_cut;  /* by node, for ACTION_CUT; NULL: only `node` */
     uint64_t key;        /* for ACTION_WRITE and ACTION_READ; if the workload lacks it, its first key is used */
+    bool is_from_region; /* these two come from a client in `region`, which chooses a node of the system of `node` */
+    uint32_t region;
     const struct message_transit *transit; /* for ACTION_DROP */
 };
 
@@ -40,6 +42,9 @@ bool user_action_write(const struct loaded_run *loaded, const struct user_action
 /* The operation that the action has sent at `at`, in the run that it has started; NULL: none. */
 const struct operation *user_action_operation(const struct loaded_run *loaded, const struct user_action *action,
                                               sim_time at);
+
+/* The name of an action that is from a region: "write from Tokyo"; "": it is not available. */
+struct phrase user_action_from_region(const struct loaded_run *loaded, const struct user_action *action);
 
 /* The name of the action for this node: "crash store/3"; NULL: it is not available. */
 const char *user_action_offer(const struct loaded_run *loaded, enum action_kind kind, node_id node, char *text,

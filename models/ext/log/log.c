@@ -178,7 +178,7 @@ static void mark_stage(const struct lg_node *lg, struct inspector *to) {
                                           .text = text,
                                           .note = partition->is_leader ? "leads" : NULL,
                                           .title = "Partitions",
-                                          .legend = "number: end of its log · colour: leader epoch · hollow: follower",
+                                          .legend = "number: end of its log · shade: leader epoch · hollow: follower",
                                           .index = p + 1,
                                           .colour = partition->epoch + 1,
                                           .is_hollow = !partition->is_leader});

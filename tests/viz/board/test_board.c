@@ -118,8 +118,8 @@ START_TEST(an_overload_is_never_good) {
     ck_assert_str_eq(words_at(busy, "change.tone"), "worse");
     ck_assert_double_eq_tol(item_at(busy, "lanes.1.values.100")->valuedouble, 1.02, 0.02);
     ck_assert_double_eq_tol(item_at(busy, "lanes.1.before.100")->valuedouble, 0.011, 0.002);
-    ck_assert_double_eq(item_at(busy, "lanes.0.values.175")->valuedouble, 1);
-    ck_assert(cJSON_IsNull(item_at(busy, "lanes.0.values.190"))); /* unfinished, and not failed */
+    ck_assert_str_eq(words_at(busy, "lanes.0.words.175"), "11 of 11 served");
+    ck_assert_str_eq(words_at(busy, "lanes.0.words.190"), "no requests"); /* unfinished, and not failed */
     forget(calm);
     forget(busy);
 }
@@ -312,8 +312,8 @@ START_TEST(the_timeline_has_an_axis_and_words_for_each_slice) {
     ck_assert_str_eq(words_at(it, "slices.70"), "7 s");
     ck_assert_str_eq(words_at(it, "axes.0.3.words"), "3 s");
     ck_assert_double_eq(item_at(it, "axes.0.3.at")->valuedouble, 3);
-    ck_assert_str_eq(words_at(it, "lanes.0.words.30"), "2 of 2");
-    ck_assert_str_eq(words_at(it, "lanes.0.words.70"), "0 of 2");
+    ck_assert_str_eq(words_at(it, "lanes.0.words.30"), "2 of 2 served");
+    ck_assert_str_eq(words_at(it, "lanes.0.words.70"), "0 of 2 served");
     ck_assert_str_eq(words_at(it, "lanes.1.words.30"), "11 ms");
     ck_assert_str_eq(words_at(it, "lanes.1.words.70"), "unknown, because none succeeded");
     ck_assert(cJSON_IsTrue(item_at(it, "lanes.1.partial.70")) && cJSON_IsFalse(item_at(it, "lanes.1.partial.30")));
@@ -379,6 +379,28 @@ START_TEST(another_seed_is_rarely_a_result) {
 }
 END_TEST
 
+/* Clients wait for up to 10 s, so every request succeeds in the end. Tokyo's are still not served during the cut. */
+START_TEST(the_timeline_has_the_lanes_of_the_plots) {
+    static const char regions[] =
+        "{'duration': '20s', 'warmup': '2s', 'network': {'regions': ['us-east-1', 'ap-northeast-1']},"
+        "'systems': {'api': {'model': 'station', 'place': {'us-east-1': 1}}},"
+        "'workload': {'kind': 'requests', 'clients': {'us-east-1': 1, 'ap-northeast-1': 1}, 'until': '16s',"
+        "'arrivals': {'uniform': '100/s'}, 'timeout': '500ms', 'attempts': 20, 'deadline': '10s'},"
+        "'faults': [{'at': '5s', 'for': '5s', 'partition': {'isolate': 'ap-northeast-1'}}]}";
+    struct shown *it = show(regions, NULL, NULL, NULL);
+    ck_assert_str_eq(words_at(it, "lanes.0.label"), "Virginia");
+    ck_assert_str_eq(words_at(it, "lanes.1.label"), "Tokyo");
+    ck_assert_str_eq(words_at(it, "lanes.1.words.10"), "warm-up");
+    ck_assert_ptr_eq(strstr(words_at(it, "lanes.1.words.70"), "0 of "), words_at(it, "lanes.1.words.70"));
+    ck_assert_ptr_null(strstr(words_at(it, "lanes.0.picture"), "vermilion"));
+    ck_assert_ptr_nonnull(strstr(words_at(it, "lanes.1.picture"), "vermilion"));
+    ck_assert_str_eq(words_at(it, "lanes.1.gaps.1.words"), "no requests");
+    ck_assert_double_eq_tol(item_at(it, "lanes.1.gaps.1.from")->valuedouble, 16, 0.2);
+    ck_assert_uint_eq(it->board.course.failed, 0);
+    forget(it);
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("board");
     TCase *tests = tcase_create("board");
@@ -395,6 +417,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, an_election_opens_the_run_and_plays_slowly);
     tcase_add_test(tests, a_picture_comes_while_the_run_goes_on);
     tcase_add_test(tests, the_timeline_has_an_axis_and_words_for_each_slice);
+    tcase_add_test(tests, the_timeline_has_the_lanes_of_the_plots);
     tcase_add_test(tests, a_followed_request_comes_from_the_users_and_its_reply_is_no_failure);
     tcase_add_test(tests, a_goal_that_has_not_moved_is_not_listed);
     tcase_add_test(tests, another_seed_is_rarely_a_result);

@@ -446,6 +446,65 @@ START_TEST(looking_inside_keeps_the_clock_and_marks_the_write) {
 }
 END_TEST
 
+/* `which` is a node, a region or a key. */
+static const struct canvas_target *player_target(const struct user *user, enum target_kind kind, int64_t which) {
+    uint32_t count;
+    const struct canvas_target *targets = canvas_targets(user->canvas, &count);
+    while (count-- > 0) {
+        if (targets[count].kind == kind && (kind == TARGET_NODE ? targets[count].node : targets[count].at) == which) {
+            return &targets[count];
+        }
+    }
+    ck_abort_msg("the player has no such target");
+    return NULL;
+}
+
+static void click_in_player(struct user *user, enum target_kind kind, int64_t which) {
+    race_activate(user->race, user->canvas, player_target(user, kind, which));
+    draw(user);
+}
+
+START_TEST(the_player_has_the_numbers_names_and_clicks_of_the_race) {
+    enum { VIRGINIA, FRANKFURT, TOKYO };
+    const struct rect all = {0, 0, 1360, 765};
+    struct user *user =
+        open_race(_i == 0 ? STORES(THREE_REGIONS, PAXOS_AND_LEADER) : STORES(THREE_REGIONS, RAFT_AND_QUORUMS));
+    choose(user, "Write or read from Virginia", "Write 1");
+    choose(user, "Cut off or remove Frankfurt", "Cut off Frankfurt");
+    choose(user, "Write or read from Virginia", "Write 2");
+    race_open_player(user->race, _i == 2);
+    draw(user);
+    ck_assert(shows(user, player_target(user, TARGET_NODE, VIRGINIA)->rect, "2"));
+    ck_assert(shows(user, player_target(user, TARGET_NODE, FRANKFURT)->rect, "1"));
+    ck_assert(shows(user, (struct rect){480, 100, 500, 300}, "Frankfurt")); /* a row beside the map */
+    click_in_player(user, TARGET_USER, TOKYO);
+    ck_assert(shows(user, all, "Write from Tokyo") && !shows(user, all, "Crash"));
+    click_in_player(user, TARGET_ITEM, PLAYER_WRITE);
+    const struct loaded_run *loaded = player_loaded_run(user->race->inside);
+    ck_assert_uint_eq(loaded->sent->key, race_key(loaded->scenario, OP_WRITE));
+    ck_assert_uint_eq(loaded->facts->client_regions[loaded->sent->process], TOKYO);
+    player_seek(user->race->inside, loaded->sent->completed + SIM_SECOND);
+    draw(user);
+    ck_assert(shows(user, player_target(user, TARGET_NODE, VIRGINIA)->rect, "3"));
+    close_race(user);
+}
+END_TEST
+
+/* With this seed, Tokyo wins, and then hands over to Frankfurt. */
+START_TEST(the_clock_rests_after_a_handover_and_a_request_does_not_hide_it) {
+    struct user *user = open_race(race_usual_scenario);
+    choose(user, "Cut off or remove Virginia", "Cut off Virginia");
+    const struct campaign *won = race_last_victory(&user->race->sides[0], race_duration(user->race));
+    ck_assert_uint_ne(won->handed_over_by, NODE_NONE);
+    ck_assert_int_ge(race_now(user->race), won->ended + SCORED_TIME);
+    go_to(user, won->ended - 20 * SIM_MILLISECOND);
+    choose(user, "Write or read from Tokyo", "Write 1");
+    expect_said(user, "The leader moved to Frankfurt");
+    ck_assert(shows(user, user->race->layout.sides[0].map, "write or read")); /* for the other users */
+    close_race(user);
+}
+END_TEST
+
 START_TEST(a_saved_race_begins_with_its_designs) {
     static const char text[] = STORES(THREE_REGIONS, RAFT_AND_QUORUMS ", \"C\": {\"model\": \"paxos\"}");
     struct user *user = open_race(text);
@@ -562,6 +621,8 @@ static Suite *make_suite(void) {
     tcase_add_loop_test(cases, an_election_is_counted_and_explained, 0, 3);
     tcase_add_loop_test(cases, a_write_is_called_overwritten_only_if_its_successor_never_saw_it, 0, 2);
     tcase_add_loop_test(cases, looking_inside_keeps_the_clock_and_marks_the_write, 0, 2);
+    tcase_add_loop_test(cases, the_player_has_the_numbers_names_and_clicks_of_the_race, 0, 3);
+    tcase_add_test(cases, the_clock_rests_after_a_handover_and_a_request_does_not_hide_it);
     tcase_add_test(cases, a_saved_race_begins_with_its_designs);
     tcase_add_test(cases, two_forms_of_a_design_have_different_names_in_the_timeline);
     tcase_add_test(cases, leaving_asks_only_after_a_change);

@@ -62,7 +62,7 @@ await page.getByRole('button', { name: 'Show all' }).click();
 
 expect('the axis begins where the timeline does', String(await page.locator('.axis > span').allTextContents()), /^2(\.0)? s,.*,5(\.0)? s,.*,8(\.0)? s$/);
 await page.hover('.lanes input');
-expect('the pointer shows the values of its moment', await page.innerText('.pointed'), /^(4\.9|5) s\s+stripe crashes\s+succeed 0 of \d+\s+p99 unknown/);
+expect('the pointer shows the values of its moment', await page.innerText('.pointed'), /^(4\.9|5) s\s+stripe crashes\s+all clients 0 of \d+ served\s+p99 unknown/);
 
 /* ---- A followed request ---- */
 

@@ -66,6 +66,12 @@ for (const [name, device] of Object.entries({ desktop: DESKTOP, phone: { ...PHON
     await page.goBack();
     await page.locator('#gallery-picture button[aria-label^="Watch “Quorums of one (r: 2)”"]').first().waitFor();
     expect(`${name}: the browser's Back shows the table, with the edited design`, String(await page.isVisible('#race')), 'false');
+    await page.locator('#gallery[aria-busy="false"]').waitFor();
+    /* A design's row comes first, and then its mark in the plot, where reads are slower further right. */
+    const markOf = (/** @type {string} */ design) => page.locator(`#gallery-picture button[aria-label^="Watch “${design}”"]`).nth(1).boundingBox();
+    const [old, edited] = [await markOf('Quorums of one'), await markOf('Quorums of one (r: 2)')];
+    tell(`${name}: a higher r moves the mark in the PACELC plot`, edited.x > old.x + 80 ? [] : [`from ${old.x} to ${edited.x}`]);
+    await shoot(page, `race-table-${name}`);
     await page.close();
 }
 

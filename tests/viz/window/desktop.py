@@ -41,6 +41,22 @@ class Display:
         pixels = memoryview(self.pixels()).cast("I")
         return sum(pixel & 0xFFFFFF == colour for y in range(top, bottom) for pixel in pixels[y * WIDTH + left:y * WIDTH + right])
 
+    def rings(self, colour, left, top, right, bottom, size):
+        """The middles of the shapes in this colour that are about `size` pixels wide and high."""
+        pixels = memoryview(self.pixels()).cast("I")
+        rest = {(x, y) for y in range(top, bottom) for x in range(left, right) if pixels[y * WIDTH + x] & 0xFFFFFF == colour}
+        middles = []
+        while rest:
+            shape = [rest.pop()]
+            for x, y in shape:
+                near = {(x + across, y + down) for across in range(-3, 4) for down in range(-3, 4)} & rest
+                rest -= near
+                shape += near
+            xs, ys = [x for x, _ in shape], [y for _, y in shape]
+            if abs(max(xs) - min(xs) - size) <= 4 and abs(max(ys) - min(ys) - size) <= 4:
+                middles.append(((max(xs) + min(xs)) // 2, (max(ys) + min(ys)) // 2))
+        return middles
+
     def close(self):
         self.server.terminate()
         self.server.wait()

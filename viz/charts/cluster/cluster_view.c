@@ -6,6 +6,7 @@
 #include "viz/charts/cluster/cluster_view_walls.h"
 #include "viz/charts/map/map_picture.h"
 #include "viz/charts/message_key.h"
+#include "viz/charts/node_mark.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -195,7 +196,7 @@ static void draw_transit(const struct cluster_view *view, const struct message_t
                                                         .node = transit->to,
                                                         .at = transit->ends});
     if (is_lost && passed >= reach) {
-        cluster_view_cross(view->canvas, at.x, at.y, 4, pen_line(INK_VERMILION, 1.5));
+        cross_draw(view->canvas, at, 4, pen_line(INK_VERMILION, 1.5));
     } else {
         /* With a thousand nodes, dots are smaller, so that they do not hide the nodes. */
         message_dot(view->canvas, at.x, at.y, fmin(fmax(view->layout->radius * 0.6, 1.2), 3.5), look);

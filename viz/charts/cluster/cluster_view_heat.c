@@ -2,6 +2,7 @@
 #include "sim/base/memory.h"
 #include "viz/charts/chart.h"
 #include "viz/charts/cluster/cluster_view_internal.h"
+#include "viz/charts/node_mark.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -107,7 +108,7 @@ void cluster_view_draw_heat_map(const struct cluster_view *view, char *meaning, 
         struct rect cell = {at.x - half, at.y - half, 2 * half, 2 * half};
         canvas_rect(view->canvas, cell, pen_of(&heat, node));
         if (!node->look.is_up) {
-            cluster_view_cross(view->canvas, at.x, at.y, half * 0.7, pen_line(INK_TEXT, fmax(half / 4, 1)));
+            cross_draw(view->canvas, at, half * 0.7, pen_line(INK_TEXT, fmax(half / 4, 1)));
         } else if (node->look.role == ROLE_LEADER) {
             canvas_rect(view->canvas, cell, pen_line(INK_TEXT, 1.5));
         }

@@ -1,4 +1,4 @@
-/* Shared by the parts of the cluster view. Only for cluster_view*.c; architecture.c uses the marks of nodes. */
+/* Shared by the parts of the cluster view. */
 #ifndef VIZ_CHARTS_CLUSTER_CLUSTER_VIEW_INTERNAL_H
 #define VIZ_CHARTS_CLUSTER_CLUSTER_VIEW_INTERNAL_H
 
@@ -18,10 +18,6 @@ struct cluster_view {
 
 /* Paints a background, so that text stays readable on top of message lines. */
 void cluster_view_ground(const struct cluster_view *view, double x, double y, double width, double height);
-/* Draws a node's symbol: up, down or paused, and its role. */
-void cluster_view_look(struct canvas *canvas, struct point at, double radius, const struct moment_look *look,
-                       double alpha);
-void cluster_view_cross(struct canvas *canvas, double x, double y, double size, struct pen pen);
 
 /* True if the node's cores have work in this run. Then they are drawn, together with the inputs that wait for them. */
 bool cluster_view_has_queue(const struct cluster_view *view, uint32_t id);

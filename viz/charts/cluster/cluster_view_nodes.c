@@ -1,60 +1,13 @@
 /* Nodes in the cluster view: role, log, and the inputs that wait for their cores. */
 #include "viz/charts/chart.h"
 #include "viz/charts/cluster/cluster_view_internal.h"
+#include "viz/charts/node_mark.h"
 
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
 
 enum { LOG_CELLS = 12, CELL_WIDTH = 7, CELL_HEIGHT = 9 };
-
-static void draw_crown(struct canvas *canvas, double x, double y, double size, double alpha) {
-    struct point crown[] = {{x - size, y},
-                            {x - size, y - size},
-                            {x - size * 0.5, y - size * 0.45},
-                            {x, y - size * 1.15},
-                            {x + size * 0.5, y - size * 0.45},
-                            {x + size, y - size},
-                            {x + size, y}};
-    canvas_path(canvas, crown, sizeof crown / sizeof crown[0], true, pen_fill(INK_TEXT, alpha));
-}
-
-void cluster_view_cross(struct canvas *canvas, double x, double y, double size, struct pen pen) {
-    canvas_line(canvas, x - size, y - size, x + size, y + size, pen);
-    canvas_line(canvas, x - size, y + size, x + size, y - size, pen);
-}
-
-static struct pen line_pen(enum ink ink, double width, double alpha) {
-    return (struct pen){.ink = ink, .width = width, .alpha = alpha};
-}
-
-void cluster_view_look(struct canvas *canvas, struct point at, double radius, const struct moment_look *look,
-                       double alpha) {
-    if (!look->is_up) {
-        canvas_circle(canvas, at.x, at.y, radius, pen_fill(INK_AREA, alpha));
-        canvas_circle(canvas, at.x, at.y, radius, line_pen(INK_LINE, 1.5, alpha));
-        cluster_view_cross(canvas, at.x, at.y, radius * 0.5, line_pen(INK_VERMILION, fmax(radius / 5, 1), alpha));
-        return;
-    }
-    bool is_leader = look->role == ROLE_LEADER;
-    canvas_circle(canvas, at.x, at.y, radius, pen_fill(INK_SKY, alpha * (is_leader ? 0.7 : 0.18)));
-    struct pen outline = line_pen(is_leader ? INK_TEXT : INK_FAINT, fmin(1.5, radius / 4), alpha);
-    if (look->role == ROLE_CANDIDATE) {
-        outline = (struct pen){.ink = INK_TEXT, .width = 2, .alpha = alpha, .dash = 4};
-    }
-    canvas_circle(canvas, at.x, at.y, radius, outline);
-    if (is_leader && radius >= 4) {
-        canvas_circle(canvas, at.x, at.y, radius + 4, line_pen(INK_TEXT, 1.5, alpha));
-        draw_crown(canvas, at.x, at.y - radius - 7, fmax(radius * 0.5, 4), alpha);
-    }
-    if (look->is_paused) {
-        double half = radius * 0.4;
-        struct rect left = {at.x - half, at.y - half, half * 0.7, half * 2};
-        canvas_rect(canvas, left, pen_fill(INK_TEXT, alpha));
-        canvas_rect(canvas, (struct rect){at.x + half * 0.3, left.y, left.width, left.height},
-                    pen_fill(INK_TEXT, alpha));
-    }
-}
 
 /* A state that has just changed fades into the new one. */
 static void draw_glyph(const struct cluster_view *view, uint32_t id) {
@@ -67,9 +20,10 @@ static void draw_glyph(const struct cluster_view *view, uint32_t id) {
         canvas_circle(view->canvas, at.x, at.y, view->layout->radius, pen_fill(INK_PAPER, 1));
     }
     if (share < 1) {
-        cluster_view_look(view->canvas, at, view->layout->radius, &fade->before[id], 1 - share);
+        node_mark_draw(view->canvas, at, view->layout->radius, &(struct node_mark){.look = fade->before[id]},
+                       1 - share);
     }
-    cluster_view_look(view->canvas, at, view->layout->radius, &node->look, share);
+    node_mark_draw(view->canvas, at, view->layout->radius, &(struct node_mark){.look = node->look}, share);
     if (node->given_up_by + node->doubted_by > 0) {
         struct pen ring = pen_line(INK_VERMILION, fmin(2, view->layout->radius / 4));
         ring.dash = node->given_up_by > 0 ? 0 : 3;
@@ -120,12 +74,12 @@ static void draw_log(const struct cluster_view *view, struct point at, const str
     canvas_rect(canvas, (struct rect){left, top, width, CELL_HEIGHT}, pen_fill(INK_GRID, 0.5));
     for (uint64_t i = first; i < first + LOG_CELLS && i <= node->end; i++) {
         struct rect cell = {left + (double)(i - first) * CELL_WIDTH, top, CELL_WIDTH - 1, CELL_HEIGHT};
-        static const double alphas[] = {1, 0.6, 0.8};
+        static const double alphas[] = {1, 0.45, 0.7};
         if (i <= node->commit) {
-            canvas_rect(canvas, cell, pen_fill(INK_BLUE, alphas[term_at(node, i) % 3]));
+            canvas_rect(canvas, cell, pen_fill(INK_FAINT, alphas[term_at(node, i) % 3]));
         } else {
             struct rect outline = {cell.x + 0.5, cell.y + 0.5, cell.width - 1, cell.height - 1};
-            canvas_rect(canvas, outline, pen_line(INK_BLUE, 1));
+            canvas_rect(canvas, outline, pen_line(INK_FAINT, 1));
         }
     }
     canvas_text(canvas, left + width + 4, top + CELL_HEIGHT / 2.0, ANCHOR_START, TYPE_AXIS, INK_FAINT, index);

@@ -60,7 +60,7 @@ struct coordinates map_coordinates(const struct projection *projection, struct p
 enum { MAP_CURVE_POINTS = 25 };
 
 void land_draw(struct canvas *canvas, const struct map *map, struct rect area);
-void map_draw_user(struct canvas *canvas, struct point at);
+struct rect map_draw_user(struct canvas *canvas, struct point at); /* returns where a click hits it */
 /* A way across the Pacific leaves the map at one edge, and comes back at the other. */
 void map_draw_way(struct canvas *canvas, const struct map *map, const struct point curve[MAP_CURVE_POINTS],
                   struct pen pen);

@@ -36,10 +36,11 @@ void land_draw(struct canvas *canvas, const struct map *map, struct rect area) {
     free(dots);
 }
 
-void map_draw_user(struct canvas *canvas, struct point at) {
+struct rect map_draw_user(struct canvas *canvas, struct point at) {
     canvas_circle(canvas, at.x, at.y, 15, pen_fill(INK_PAPER, 0.85));
     canvas_circle(canvas, at.x, at.y - 6, 5, pen_fill(INK_TEXT, 1));
     canvas_arc(canvas, at.x, at.y + 11, 10, M_PI, 2 * M_PI, pen_fill(INK_TEXT, 1));
+    return (struct rect){at.x - 22, at.y - 16, 44, 34};
 }
 
 void map_draw_way(struct canvas *canvas, const struct map *map, const struct point curve[MAP_CURVE_POINTS],

@@ -6,6 +6,7 @@
 #include "viz/charts/map/map.h"
 #include "viz/charts/map/map_wall.h"
 #include "viz/charts/message_key.h"
+#include "viz/charts/node_mark.h"
 #include "viz/charts/stage/stage_internal.h"
 
 #include <inttypes.h>
@@ -175,7 +176,7 @@ static void draw_partition(struct sheet *sheet) {
                 const struct spot from = spot_of(sheet, sheet->nodes[a]), to = spot_of(sheet, sheet->nodes[b]);
                 const struct point at = along(sheet, from, to, 0.5);
                 draw_way(sheet, from, to, 1, (struct pen){INK_FAINT, 1.2, 0.5, 4});
-                cluster_view_cross(canvas, at.x, at.y, 6, pen_line(INK_VERMILION, 3));
+                cross_draw(canvas, at, 6, pen_line(INK_VERMILION, 3));
             }
         }
     }
@@ -201,7 +202,7 @@ static void draw_message(const struct sheet *sheet, const struct message_key *ke
     const double passed = (double)(view->moment->at - transit->sent) / fmax((double)(transit->ends - transit->sent), 1);
     const struct point at = along(sheet, from, to, fmin(passed, reach));
     if (reach < 1 && passed >= reach) {
-        cluster_view_cross(view->canvas, at.x, at.y, 4, pen_line(is_dimmed ? INK_LINE : INK_TEXT, 2));
+        cross_draw(view->canvas, at, 4, pen_line(is_dimmed ? INK_LINE : INK_TEXT, 2));
         return;
     }
     message_dot(view->canvas, at.x, at.y, is_own ? 6.5 : 4, look);
@@ -233,22 +234,19 @@ static void draw_node(const struct sheet *sheet, node_id id) {
     const struct spot spot = spot_of(sheet, id);
     const struct point at = on_canvas(sheet, spot.at);
     const double radius = map_node_radius(&sheet->map, spot.place) - 2;
-    const struct moment_look *look = &view->moment->nodes[id].look;
     if (view->stage != NULL) {
         stage_draw_node_on_map(view, id, at, radius);
         return;
     }
     const struct rect box = {at.x - radius, at.y - radius, 2 * radius, 2 * radius};
+    const char *system = view->facts->systems[view->facts->nodes[id].system];
+    const struct phrase letters = node_mark_letters(view->canvas, radius, system);
+    const struct node_mark mark = {.look = view->moment->nodes[id].look,
+                                   .text = view->facts->system_count > 1 ? letters.text : NULL};
     canvas_circle(view->canvas, at.x, at.y, radius, pen_fill(INK_PAPER, 1));
-    cluster_view_look(view->canvas, at, radius, look, 1);
+    node_mark_draw(view->canvas, at, radius, &mark, 1);
     canvas_hover(view->canvas, box, "%s", view->facts->nodes[id].name);
     canvas_target(view->canvas, &(struct canvas_target){.rect = box, .kind = TARGET_NODE, .node = id});
-    const struct stage_label label = {at, ANCHOR_MIDDLE, TYPE_AXIS, INK_TEXT, false};
-    int letters = view->facts->system_count > 1 && look->is_up && !look->is_paused ? 5 : 0;
-    const char *system = view->facts->systems[view->facts->nodes[id].system];
-    while (letters > 0 && !stage_draw_label(view->canvas, box, label, phrase_of("%.*s", letters, system).text)) {
-        letters--;
-    }
 }
 
 /* "store/2 · leader · term 3" */
@@ -295,7 +293,10 @@ static void draw_places(const struct sheet *sheet) {
         stage_draw_label(canvas, room, (struct stage_label){top, ANCHOR_MIDDLE, TYPE_STRONG, INK_TEXT, true},
                          it->label);
         if (it->clients[0] > 0) {
-            map_draw_user(canvas, on_canvas(sheet, map_user_point(&sheet->map, place)));
+            const struct rect user = map_draw_user(canvas, on_canvas(sheet, map_user_point(&sheet->map, place)));
+            canvas_target(canvas,
+                          &(struct canvas_target){
+                              .rect = user, .kind = TARGET_USER, .node = sheet->nodes[0], .at = sheet->regions[place]});
         }
     }
     for (uint32_t i = 0; i < sheet->node_count; i++) {

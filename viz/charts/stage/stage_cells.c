@@ -1,4 +1,5 @@
 /* The rows of cells of all nodes, side by side: logs, slots or partitions. */
+#include "viz/charts/node_mark.h"
 #include "viz/charts/stage/stage_internal.h"
 
 #include <inttypes.h>
@@ -93,39 +94,31 @@ static bool is_beyond_others(const struct table *table, uint32_t row, uint32_t c
 
 /* It is round, like the node that holds this value on the map. */
 static void draw_own_cell(struct canvas *canvas, struct rect box, const struct stage_version *version, bool is_hollow) {
-    const enum ink ink = stage_value_ink(version->number);
-    const enum ink on_ink = ink == INK_ORANGE || ink == INK_SKY ? INK_ON_ORANGE : INK_ON_BLUE;
+    const enum ink ink = value_ink(version->number);
     canvas_rounded(canvas, box, fmin(box.width, box.height) / 2, is_hollow ? pen_line(ink, 2.5) : pen_fill(ink, 1));
     if (box.height >= 12) {
-        canvas_text(canvas, box.x + box.width / 2, box.y + box.height / 2, ANCHOR_MIDDLE, TYPE_SMALL_STRONG,
-                    is_hollow ? INK_TEXT : on_ink, version->name);
+        canvas_text(canvas, box.x + box.width / 2, box.y + box.height / 2, ANCHOR_MIDDLE,
+                    box.height >= 18 ? TYPE_STRONG : TYPE_SMALL_STRONG,
+                    is_hollow ? INK_TEXT : text_ink_on(pen_fill(ink, 1)), version->name);
     }
 }
 
 static void draw_cell(const struct table *table, const struct stage_item *cell, struct rect box) {
     struct canvas *canvas = table->view->canvas;
     const struct stage *stage = table->view->stage;
-    const bool is_own_key = stage->script->wish.is_own_key;
-    if (is_own_key && cell->written != 0 && cell->key == stage->key) {
+    if (stage->script->wish.is_own_key && cell->written != 0 && cell->key == stage->key) {
         const struct stage_version version = stage_version_of(stage->script, cell->written, 1, stage->at);
         draw_own_cell(canvas, box, &version, cell->is_hollow);
         return;
     }
-    if (is_own_key) { /* the entries of other users stay in the background */
-        const struct point middle = {box.x + box.width / 2, box.y + box.height / 2};
-        stage_draw_box(canvas, box, INK_LINE, cell->is_hollow, "");
-        stage_draw_label(canvas, box, (struct stage_label){middle, ANCHOR_MIDDLE, TYPE_AXIS, INK_FAINT, false},
-                         cell->note[0] != '\0' ? cell->note : cell->text);
-        return;
-    }
-    const enum ink ink = table->view->moment->nodes[cell->node].look.is_up ? stage_ink(cell->colour) : INK_LINE;
+    const struct pen shade = stage_shade(table->view->moment->nodes[cell->node].look.is_up ? cell->colour : 0);
     if (cell->note[0] == '\0' || box.height < NOTED_FROM ||
         canvas_measure(canvas, TYPE_AXIS, cell->note) > table->width - 1) {
-        stage_draw_box(canvas, box, ink, cell->is_hollow, cell->text);
+        stage_draw_box(canvas, box, shade, cell->is_hollow, cell->text);
         return;
     }
     const double x = box.x + box.width / 2, y = box.y + box.height / 2;
-    stage_draw_box(canvas, box, ink, cell->is_hollow, "");
+    stage_draw_box(canvas, box, shade, cell->is_hollow, "");
     stage_draw_inside(canvas, (struct point){x, y - 6.2}, box.width, 12, cell->text);
     canvas_text(canvas, x, y + 6.2, ANCHOR_MIDDLE, TYPE_AXIS, INK_TEXT, cell->note);
 }
@@ -215,21 +208,12 @@ static void name_commit(const struct table *table, struct point at) {
     }
 }
 
-/* For the user's own key, the colours have another meaning than the model's. */
-static struct phrase legend_of(const struct stage_view *view, const struct stage_item *cell) {
-    static const char colour[] = "colour and ";
-    const char *at = strstr(cell->legend, colour);
-    if (!view->stage->script->wish.is_own_key || at == NULL) {
-        return phrase_of("%s", cell->legend);
-    }
-    return phrase_of("round: your write · %s", at + strlen(colour));
-}
-
 void stage_draw_cells(const struct stage_view *view, struct rect area) {
     const struct stage_item *first = stage_find(view->stage, STAGE_CELL, NODE_NONE);
     const uint32_t rows = view->stage->script->node_count;
     area = stage_draw_heading(view, area, first->title, false);
-    area = stage_draw_legend(view->canvas, area, 1, legend_of(view, first).text);
+    const char *own = view->stage->script->wish.is_own_key ? "round: your write · " : "";
+    area = stage_draw_legend(view->canvas, area, 1, phrase_of("%s%s", own, first->legend).text);
     struct table table = {.view = view, .area = area, .top = area.y + INDICES - 4};
     table.area.y -= 6;
     table.area.height += 6;

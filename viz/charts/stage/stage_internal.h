@@ -9,11 +9,12 @@ enum { STAGE_HEADING = 26, STAGE_LINE = 15 };
 
 /* ---- Colours, boxes and texts (stage_marks.c) ---- */
 
-enum ink stage_ink(uint64_t colour);
+struct pen stage_shade(uint64_t colour);
 enum ink stage_version_ink(const struct stage_version *version, sim_time at);
+enum ink stage_call_ink(const struct stage *stage, const struct stage_call *call);
 /* Text in the middle of something, as large as fits; it is left out if nothing does. */
 void stage_draw_inside(struct canvas *canvas, struct point at, double width, double height, const char *text);
-void stage_draw_box(struct canvas *canvas, struct rect box, enum ink ink, bool is_hollow, const char *text);
+void stage_draw_box(struct canvas *canvas, struct rect box, struct pen fill, bool is_hollow, const char *text);
 
 struct stage_label {
     struct point at;

@@ -1,4 +1,5 @@
 /* The colours, boxes and texts that the parts of the stage share. */
+#include "viz/charts/node_mark.h"
 #include "viz/charts/stage/stage_internal.h"
 
 #include <math.h>
@@ -7,14 +8,10 @@
 
 enum { MOST_LEGEND_LINES = 3, LEAST_TEXT_ROW = 13, KEY_BUTTON = 30 };
 
-enum ink stage_ink(uint64_t colour) {
-    static const enum ink inks[] = {INK_BLUE, INK_GREEN, INK_ORANGE, INK_INDIGO, INK_BROWN, INK_SKY, INK_OLIVE};
-    return colour == 0 ? INK_FAINT : inks[(colour - 1) % (sizeof inks / sizeof inks[0])];
-}
-
-enum ink stage_value_ink(uint32_t number) {
-    static const enum ink inks[] = {INK_BLUE, INK_ORANGE, INK_TEAL, INK_SKY, INK_INDIGO};
-    return number == 0 ? INK_FAINT : inks[(number - 1) % (sizeof inks / sizeof inks[0])];
+/* Terms and ballots differ only in their shade of grey, because colours stand for values and outcomes. */
+struct pen stage_shade(uint64_t colour) {
+    static const double alphas[] = {0.48, 0.16, 0.32};
+    return pen_fill(INK_FAINT, colour == 0 ? 0.08 : alphas[colour % 3]);
 }
 
 enum ink stage_version_ink(const struct stage_version *version, sim_time at) {
@@ -22,6 +19,13 @@ enum ink stage_version_ink(const struct stage_version *version, sim_time at) {
         return INK_PURPLE;
     }
     return version->is_empty ? INK_FAINT : INK_GREEN;
+}
+
+enum ink stage_call_ink(const struct stage *stage, const struct stage_call *call) {
+    if (call->version == 0) {
+        return INK_BLUE;
+    }
+    return stage->script->wish.is_own_key ? value_ink(call->version) : INK_ORANGE;
 }
 
 void stage_draw_inside(struct canvas *canvas, struct point at, double width, double height, const char *text) {
@@ -35,13 +39,13 @@ void stage_draw_inside(struct canvas *canvas, struct point at, double width, dou
     }
 }
 
-void stage_draw_box(struct canvas *canvas, struct rect box, enum ink ink, bool is_hollow, const char *text) {
+void stage_draw_box(struct canvas *canvas, struct rect box, struct pen fill, bool is_hollow, const char *text) {
     const double corner = fmin(4, fmin(box.width, box.height) / 3);
     if (is_hollow) {
         canvas_rounded(canvas, (struct rect){box.x + 0.75, box.y + 0.75, box.width - 1.5, box.height - 1.5}, corner,
-                       pen_line(ink, 1.5));
+                       pen_line(fill.ink, 1.2));
     } else {
-        canvas_rounded(canvas, box, corner, pen_fill(ink, 0.5));
+        canvas_rounded(canvas, box, corner, fill);
     }
     stage_draw_inside(canvas, (struct point){box.x + box.width / 2, box.y + box.height / 2}, box.width - 2,
                       fmin(box.height, 30), text);
@@ -134,11 +138,21 @@ const char *stage_node_number(const struct stage_view *view, node_id node) {
     return slash != NULL ? slash + 1 : name;
 }
 
+/* "Tokyo", or "store/4 in Tokyo" */
+static struct phrase row_name(const struct stage_view *view, node_id node) {
+    const struct fact_node *fact = &view->facts->nodes[node];
+    const char *name = stage_script_name(view->stage->script, node);
+    if (fact->region == CONFIG_NO_REGION || strcmp(name, fact->name) != 0) {
+        return phrase_of("%s", name);
+    }
+    return phrase_of("%s in %s", name, view->facts->regions[fact->region]);
+}
+
 double stage_row_name_width(const struct stage_view *view, struct rect area) {
     const struct stage_script *script = view->stage->script;
     double width = 0;
     for (node_id id = script->first; id < script->first + script->node_count; id++) {
-        width = fmax(width, canvas_measure(view->canvas, TYPE_SMALL_STRONG, view->facts->nodes[id].name) + 10);
+        width = fmax(width, canvas_measure(view->canvas, TYPE_SMALL_STRONG, row_name(view, id).text) + 10);
     }
     return width <= area.width * 0.25 ? width : 24;
 }
@@ -149,7 +163,7 @@ void stage_draw_row_name(const struct stage_view *view, struct rect row, node_id
                                       .style = look->is_up && look->role == ROLE_LEADER ? TYPE_SMALL_STRONG : TYPE_AXIS,
                                       .ink = look->is_up ? INK_TEXT : INK_VERMILION};
     const struct rect room = {row.x, label.at.y - LEAST_TEXT_ROW / 2.0, row.width - 4, LEAST_TEXT_ROW};
-    if (!stage_draw_label(view->canvas, room, label, view->facts->nodes[node].name)) {
+    if (!stage_draw_label(view->canvas, room, label, row_name(view, node).text)) {
         stage_draw_label(view->canvas, room, label, stage_node_number(view, node));
     }
 }

@@ -1,5 +1,5 @@
 /* A reply that is merged from many lists, and the machines that have those lists. */
-#include "viz/charts/cluster/cluster_view_internal.h"
+#include "viz/charts/node_mark.h"
 #include "viz/charts/stage/stage_internal.h"
 #include "viz/run/excerpt.h"
 #include "viz/run/page_lanes.h"
@@ -28,7 +28,7 @@ static void draw_parts(struct canvas *canvas, struct rect box, const struct stag
     const double step = fmin((box.width - 8) / fmax((double)count, 1), 20);
     canvas_rounded(canvas, box, 4, pen_line(merge->failed != 0 ? INK_VERMILION : INK_LINE, 1.5));
     for (uint64_t i = 0; i < count; i++) {
-        enum ink ink = (merge->members >> i & 1) != 0 ? INK_GREEN : INK_ORANGE;
+        enum ink ink = (merge->members >> i & 1) != 0 ? INK_BLUE : INK_ORANGE;
         ink = (merge->failed >> i & 1) != 0 ? INK_VERMILION : ink;
         canvas_rect(canvas, (struct rect){box.x + 5 + (double)i * step, box.y + 5, step * 0.8, box.height - 10},
                     pen_fill(ink, 1));
@@ -68,7 +68,7 @@ void stage_draw_merge(const struct stage_view *view, struct rect area) {
     const struct rect page = {area.x + left + 44, area.y + height - 20, area.width - left - 46, 32};
     draw_source(canvas, (struct rect){area.x, area.y, left, height - 2}, merge->title[0] != '\0', INK_ORANGE,
                 merge->title[0] != '\0' ? merge->title : "nothing was pushed");
-    draw_source(canvas, (struct rect){area.x, area.y + height, left, height - 2}, merge->index, INK_GREEN,
+    draw_source(canvas, (struct rect){area.x, area.y + height, left, height - 2}, merge->index, INK_BLUE,
                 phrase_of("%" PRIu64 " %s", merge->index, merge->legend).text);
     const double y = page.y + page.height / 2, x = page.x - 8;
     const struct point arrow[] = {{x - 26, y}, {x, y}, {NAN, NAN}, {x - 6, y - 5}, {x, y}, {x - 6, y + 5}};
@@ -90,7 +90,7 @@ static void draw_machine(const struct stage_view *view, node_id id, struct point
     const struct moment_node *node = &view->moment->nodes[id];
     struct moment_look look = node->look;
     look.role = ROLE_NONE;
-    cluster_view_look(view->canvas, at, radius, &look, 1);
+    node_mark_draw(view->canvas, at, radius, &(struct node_mark){.look = look}, 1);
     if (look.is_up && !look.is_paused && node->waiting > 2) {
         canvas_circle(view->canvas, at.x, at.y, radius, pen_fill(INK_VERMILION, 0.35));
         stage_draw_inside(view->canvas, at, 2 * radius, 2 * radius, phrase_of("%u", node->waiting).text);

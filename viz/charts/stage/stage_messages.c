@@ -1,6 +1,6 @@
 /* Messages in flight on the ring. Those of clients and other systems come from just outside it. */
-#include "viz/charts/cluster/cluster_view_internal.h"
 #include "viz/charts/message_key.h"
+#include "viz/charts/node_mark.h"
 #include "viz/charts/stage/stage_internal.h"
 
 #include <math.h>
@@ -136,8 +136,7 @@ static void draw_message(const struct stage_view *view, const struct stage_ring 
     const struct point at = way_point(&way, fmin(passed, way.reach));
     struct rect box = {at.x - 8, at.y - 8, 16, 16};
     if (way.reach < 1 && passed >= way.reach) {
-        cluster_view_cross(view->canvas, at.x, at.y, 5,
-                           is_dimmed(view, index) ? pen_line(INK_LINE, 1) : pen_line(INK_VERMILION, 2));
+        cross_draw(view->canvas, at, 5, is_dimmed(view, index) ? pen_line(INK_LINE, 1) : pen_line(INK_VERMILION, 2));
         return;
     }
     if (!is_named || !draw_name(view, ring, &way, transit->type, &box)) {

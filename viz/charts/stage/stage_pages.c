@@ -1,5 +1,5 @@
 /* The latest pages that the readers of each region have got. */
-#include "viz/charts/cluster/cluster_view_internal.h"
+#include "viz/charts/node_mark.h"
 #include "viz/charts/stage/stage_internal.h"
 #include "viz/run/excerpt.h"
 #include "viz/run/page_lanes.h"
@@ -39,8 +39,8 @@ static void draw_row(struct canvas *canvas, struct rect area, const char *name, 
     for (uint32_t i = 0; i < row->count; i++) {
         const struct rect box = {right - (i + 1) * step, y - height / 2, step * 0.75, height};
         if (row->pages[i] == NULL) {
-            cluster_view_cross(canvas, box.x + box.width / 2, y, fmin(box.width, height) / 2,
-                               pen_line(INK_VERMILION, 1.5));
+            cross_draw(canvas, (struct point){box.x + box.width / 2, y}, fmin(box.width, height) / 2,
+                       pen_line(INK_VERMILION, 1.5));
         } else if (row->pages[i]->has[PAGE_STALE]) { /* its top is missing */
             canvas_rect(canvas, (struct rect){box.x, y, box.width, height / 2}, pen_fill(INK_PURPLE, 1));
             canvas_rect(canvas, box, pen_line(INK_PURPLE, 1));

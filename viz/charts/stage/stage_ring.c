@@ -1,6 +1,6 @@
 /* The nodes on a ring, with their badges, versions, countdowns and names. Nodes in regions are on the map instead. */
-#include "viz/charts/cluster/cluster_view_internal.h"
 #include "viz/charts/map/map_picture.h"
+#include "viz/charts/node_mark.h"
 #include "viz/charts/stage/stage_internal.h"
 
 #include <inttypes.h>
@@ -82,7 +82,7 @@ static void draw_arc(struct canvas *canvas, const struct stage_ring *ring, doubl
 static void draw_key_ring(const struct stage_view *view, const struct stage_ring *ring, uint64_t replicas) {
     const struct point key = stage_ring_point(ring, -0.5, 1);
     draw_arc(view->canvas, ring, 0, ring->count, pen_line(INK_LINE, 4));
-    draw_arc(view->canvas, ring, -0.5, fmin((double)replicas, ring->count) - 1, pen_line(INK_SKY, 5));
+    draw_arc(view->canvas, ring, -0.5, fmin((double)replicas, ring->count) - 1, (struct pen){INK_FAINT, 5, 0.5, 0});
     canvas_circle(view->canvas, key.x, key.y, fmin(6, ring->radius / 2), pen_fill(INK_TEXT, 1));
 }
 
@@ -119,69 +119,62 @@ static const struct stage_item *copy_of(const struct stage *stage, node_id node)
     return found;
 }
 
-/* A number inside a node is its data, as on the map. So a term or a ballot stands beside the node's name. */
+/* A number inside a node is its data. So a term or a ballot stands beside the node's name. */
 static bool is_round(const struct stage_view *view, const struct stage_item *badge) {
-    const struct moment_node *node = badge != NULL ? &view->moment->nodes[badge->node] : NULL;
-    return node != NULL && node->look.role != ROLE_NONE &&
-           strcmp(badge->text, phrase_of("%" PRIu64, node->term).text) == 0;
+    if (badge == NULL) {
+        return false;
+    }
+    const struct moment_node *node = &view->moment->nodes[badge->node];
+    const bool is_term =
+        node->look.role != ROLE_NONE && strcmp(badge->text, phrase_of("%" PRIu64, node->term).text) == 0;
+    return is_term || badge->title[0] != '\0';
 }
 
-static void fill_node(const struct stage_view *view, node_id id, struct point at, double radius) {
+/* Puts the node's data into its mark. `version` holds the text. */
+static void fill_node(const struct stage_view *view, node_id id, bool shows_badge, struct stage_version *version,
+                      struct node_mark *mark) {
     const struct stage *stage = view->stage;
-    const struct stage_item *copy = copy_of(stage, id),
-                            *item = copy != NULL ? copy : stage_find(stage, STAGE_BADGE, id);
-    if (item == NULL) {
-        return;
-    }
-    struct stage_version version = {0};
-    struct pen edge = pen_line(stage_ink(item->colour), radius >= 12 ? 2.5 : 1.5);
-    if (copy != NULL) {
-        version = stage_version_of(stage->script, (int64_t)copy->index, copy->whole, stage->at);
-        edge.ink = stage_version_ink(&version, stage->at);
-    }
-    edge.dash = view->moment->nodes[id].look.role == ROLE_CANDIDATE || (copy != NULL && copy->is_hollow) ? 4 : 0;
-    canvas_circle(view->canvas, at.x, at.y, radius + 1.2, pen_fill(INK_PAPER, 1));
-    if (!item->is_hollow) {
-        canvas_circle(view->canvas, at.x, at.y, radius, pen_fill(edge.ink, edge.ink == INK_FAINT ? 0.15 : 0.5));
-    }
-    canvas_circle(view->canvas, at.x, at.y, radius, edge);
-    if (copy != NULL || !is_round(view, item)) {
-        stage_draw_inside(view->canvas, at, 2 * radius - 2, 2 * radius, copy != NULL ? version.name : item->text);
+    const struct stage_item *copy = copy_of(stage, id), *badge = stage_find(stage, STAGE_BADGE, id);
+    const struct stage_copy *own = &stage->own_copies[id - stage->script->first];
+    if (own->is_kept) {
+        *version = stage_version_of(stage->script, own->value, own->value != 0, stage->at);
+        mark->text = version->name;
+        mark->fill = pen_fill(value_ink(version->number), 1);
+    } else if (copy != NULL) {
+        *version = stage_version_of(stage->script, (int64_t)copy->index, copy->whole, stage->at);
+        const enum ink ink =
+            stage->script->wish.is_own_key ? value_ink(version->number) : stage_version_ink(version, stage->at);
+        mark->text = version->name;
+        mark->fill = pen_fill(ink, ink == INK_FAINT ? 0.15 : 0.5);
+        mark->is_hint = copy->is_hollow;
+    } else if (shows_badge && badge != NULL && !is_round(view, badge)) {
+        mark->text = badge->text;
+        mark->fill = stage_shade(badge->is_hollow ? 0 : badge->colour);
     }
 }
 
-static void draw_countdown(const struct stage_view *view, node_id id, struct point at, double radius) {
-    const struct stage_item *countdown = stage_find(view->stage, STAGE_COUNTDOWN, id);
-    if (countdown == NULL || countdown->index == 0 || countdown->whole == 0) {
-        return;
-    }
-    const double share = fmin((double)countdown->index / (double)countdown->whole, 1), width = fmin(4, radius / 4);
-    const double reach = radius + 3 * width;
-    canvas_arc(view->canvas, at.x, at.y, radius + 1.5 * width + 1, -M_PI / 2, (share - 0.25) * 2 * M_PI,
-               pen_line(INK_FAINT, width));
-    canvas_target(view->canvas, &(struct canvas_target){.rect = {at.x - reach, at.y - reach, 2 * reach, 2 * reach},
-                                                        .kind = TARGET_COUNTDOWN,
-                                                        .node = id});
+static void add_target(struct canvas *canvas, struct point at, double reach, enum target_kind kind, node_id id) {
+    canvas_target(canvas, &(struct canvas_target){
+                              .rect = {at.x - reach, at.y - reach, 2 * reach, 2 * reach}, .kind = kind, .node = id});
 }
 
 static void draw_node(const struct stage_view *view, node_id id, struct point at, double radius, bool shows_badge) {
-    const struct moment_look *look = &view->moment->nodes[id].look;
+    const struct stage_item *countdown = stage_find(view->stage, STAGE_COUNTDOWN, id);
     const struct moment_fade *fade = view->moment->fade;
     const double share = fade != NULL ? fade->shares[id] : 1;
+    struct node_mark mark = {.look = view->moment->nodes[id].look};
+    struct stage_version version;
+    fill_node(view, id, shows_badge, &version, &mark);
+    if (mark.look.is_up && !mark.look.is_paused && countdown != NULL && countdown->index > 0 && countdown->whole > 0) {
+        mark.time_left = (double)countdown->index / (double)countdown->whole;
+        add_target(view->canvas, at, node_mark_reach(radius) + 3, TARGET_COUNTDOWN, id);
+    }
     canvas_circle(view->canvas, at.x, at.y, radius, pen_fill(INK_PAPER, 1));
     if (share < 1) {
-        cluster_view_look(view->canvas, at, radius, &fade->before[id], 1 - share);
+        node_mark_draw(view->canvas, at, radius, &(struct node_mark){.look = fade->before[id]}, 1 - share);
     }
-    cluster_view_look(view->canvas, at, radius, look, share);
-    if (look->is_up && !look->is_paused) {
-        if (shows_badge || copy_of(view->stage, id) != NULL) {
-            fill_node(view, id, at, radius);
-        }
-        draw_countdown(view, id, at, radius);
-    }
-    canvas_target(view->canvas, &(struct canvas_target){.rect = {at.x - radius, at.y - radius, 2 * radius, 2 * radius},
-                                                        .kind = TARGET_NODE,
-                                                        .node = id});
+    node_mark_draw(view->canvas, at, radius, &mark, share);
+    add_target(view->canvas, at, radius, TARGET_NODE, id);
 }
 
 void stage_draw_node(const struct stage_view *view, node_id id, struct point at, double radius) {
@@ -196,20 +189,21 @@ void stage_draw_node_on_map(const struct stage_view *view, node_id id, struct po
         const struct stage_item *replies = calls[i] != NULL ? stage_replies(view->stage, calls[i]) : NULL;
         if (replies != NULL && (replies->members >> (id - view->stage->script->first) & 1) != 0) {
             canvas_circle(view->canvas, at.x, at.y, radius + 3.5 * (i + 1),
-                          pen_line(i == 0 ? INK_ORANGE : INK_BLUE, 2));
+                          pen_line(stage_call_ink(view->stage, calls[i]), 2));
         }
     }
 }
 
 /* Rings around the nodes that have replied to a call. */
 static void draw_replies(const struct stage_view *view, const struct stage_ring *ring, const struct stage_call *call,
-                         enum ink ink, double steps) {
+                         double steps) {
     const struct stage_item *replies = call != NULL ? stage_replies(view->stage, call) : NULL;
     const double width = fmin(3, ring->radius / 5);
     for (uint32_t i = 0; replies != NULL && i < ring->count; i++) {
         if ((replies->members >> i & 1) != 0) {
             const struct point at = stage_ring_point(ring, ring->places[i], 1);
-            canvas_circle(view->canvas, at.x, at.y, ring->radius + steps * (width + 2), pen_line(ink, width));
+            canvas_circle(view->canvas, at.x, at.y, ring->radius + steps * (width + 2),
+                          pen_line(stage_call_ink(view->stage, call), width));
         }
     }
 }
@@ -237,8 +231,10 @@ static struct phrase name_with_role(const struct stage_view *view, const struct 
     const struct phrase name =
         phrase_of("%s%s%s%s%s", fact->name, region != NULL ? " · " : "", region != NULL ? region : "",
                   role != NULL ? " · " : "", role != NULL ? role : "");
-    if (has_round && is_round(view, stage_find(view->stage, STAGE_BADGE, id))) {
-        return phrase_of("%s · %s %" PRIu64, name.text, fact_round_name(view->facts, id), node->term);
+    const struct stage_item *badge = stage_find(view->stage, STAGE_BADGE, id);
+    if (has_round && is_round(view, badge)) {
+        return phrase_of("%s · %s %s", name.text,
+                         badge->title[0] != '\0' ? badge->title : fact_round_name(view->facts, id), badge->text);
     }
     return name;
 }
@@ -269,13 +265,10 @@ struct phrase stage_node_note(const struct stage_view *view, node_id id, enum in
 }
 
 /* Where the first line of a node's text goes. `step` gets the distance to the second line. */
-static struct stage_label place_text(const struct stage_view *view, const struct stage_ring *ring, uint32_t place,
-                                     double *step) {
+static struct stage_label place_text(const struct stage_ring *ring, uint32_t place, double *step) {
     const struct point at = stage_ring_point(ring, place, 1);
     const struct point out = {(at.x - ring->centre.x) / ring->reach.x, (at.y - ring->centre.y) / ring->reach.y};
-    const struct moment_look *look = &view->moment->nodes[ring->order[place]].look;
     const double clear = ring->radius + fmin(11, ring->radius / 2);
-    const double crown = look->is_up && look->role == ROLE_LEADER ? fmax(ring->radius * 0.5, 7) : 0;
     struct stage_label label = {
         .anchor = ANCHOR_MIDDLE, .style = TYPE_SMALL_STRONG, .ink = INK_TEXT, .has_ground = true};
     *step = STAGE_LINE - 1;
@@ -284,7 +277,7 @@ static struct stage_label place_text(const struct stage_view *view, const struct
         label.at = (struct point){at.x + copysign(clear + 2, out.x), at.y + out.y * ring->radius * 0.7};
         *step = out.y < -0.3 ? -*step : *step;
     } else if (out.y < -0.01) {
-        label.at = (struct point){at.x, at.y - clear - crown - 7};
+        label.at = (struct point){at.x, at.y - clear - 7};
         *step = -*step;
     } else {
         label.at = (struct point){at.x, at.y + clear + 8};
@@ -297,7 +290,7 @@ static void draw_texts(const struct stage_view *view, const struct stage_ring *r
     double step;
     for (uint32_t place = 0; place < ring->count; place++) {
         const node_id id = ring->order[place];
-        const struct stage_label label = place_text(view, ring, place, &step);
+        const struct stage_label label = place_text(ring, place, &step);
         const bool is_crowded = ring->count > 2 * FEW;
         if (is_crowded || (!stage_draw_label(canvas, ring->area, label, name_with_role(view, ring, id, true).text) &&
                            !stage_draw_label(canvas, ring->area, label, name_with_role(view, ring, id, false).text) &&
@@ -306,7 +299,7 @@ static void draw_texts(const struct stage_view *view, const struct stage_ring *r
         }
     }
     for (uint32_t place = 0; place < ring->count && ring->count <= 2 * FEW; place++) {
-        struct stage_label label = place_text(view, ring, place, &step);
+        struct stage_label label = place_text(ring, place, &step);
         label.at.y += step;
         label.style = TYPE_AXIS;
         const struct phrase note = stage_node_note(view, ring->order[place], &label.ink);
@@ -325,19 +318,16 @@ static struct phrase legend_of(const struct stage_view *view) {
     const struct stage *stage = view->stage;
     const struct stage_item *badge = stage_find(stage, STAGE_BADGE, NODE_NONE);
     const struct stage_item *countdown = stage_find(stage, STAGE_COUNTDOWN, NODE_NONE);
-    if (stage->script->has_versions) {
-        return phrase_of("number: its version of the key%s",
-                         stage_find(stage, STAGE_PLACE, NODE_NONE) != NULL
-                             ? " · orange ring: acknowledged the write · blue ring: answered the read · dashed: a hint"
-                             : "");
+    if (stage->script->has_versions && stage_find(stage, STAGE_PLACE, NODE_NONE) != NULL) {
+        return phrase_of("number: its version of the key · %s ring: acknowledged the write · blue ring: answered the "
+                         "read · dashed: a hint",
+                         stage->script->wish.is_own_key ? "inner" : "orange");
     }
-    if (is_round(view, badge)) {
-        const char *colour = strstr(badge->legend, "colour: ");
-        const struct phrase usual = phrase_of("colour: %s", fact_round_name(view->facts, badge->node));
-        return phrase_of("%s%s%s", colour != NULL ? colour : usual.text, countdown != NULL ? " · " : "",
-                         countdown != NULL ? countdown->legend : "");
+    if (stage->script->has_versions || stage->script->wish.is_own_key) {
+        return phrase_of("number: its version of the key · %s", countdown != NULL ? countdown->legend : "");
     }
-    return phrase_of("%s · %s", badge != NULL ? badge->legend : "", countdown != NULL ? countdown->legend : "");
+    const bool has_badge = badge != NULL && !is_round(view, badge);
+    return phrase_of("%s · %s", has_badge ? badge->legend : "", countdown != NULL ? countdown->legend : "");
 }
 
 void stage_draw_ring(const struct stage_view *view, struct rect area) {
@@ -361,8 +351,8 @@ void stage_draw_ring(const struct stage_view *view, struct rect area) {
         stage_draw_node(view, ring.order[i], stage_ring_point(&ring, i, 1), ring.radius);
     }
     const struct stage_pair pair = stage_pair_of(stage);
-    draw_replies(view, &ring, pair.write, INK_ORANGE, 1);
-    draw_replies(view, &ring, pair.read, INK_BLUE, 2);
+    draw_replies(view, &ring, pair.write, 1);
+    draw_replies(view, &ring, pair.read, 2);
     draw_texts(view, &ring);
     if (place != NULL) {
         name_key_ring(view, &ring, place->text);

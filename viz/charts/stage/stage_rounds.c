@@ -1,5 +1,5 @@
 /* The latest rounds, such as elections or ballots: who has agreed in each step, and who has refused. */
-#include "viz/charts/cluster/cluster_view_internal.h"
+#include "viz/charts/node_mark.h"
 #include "viz/charts/stage/stage_internal.h"
 
 #include <inttypes.h>
@@ -66,19 +66,18 @@ static uint64_t on_their_way(const struct stage_view *view, const struct stage_r
     return view->moment->nodes[owner].look.role == ROLE_CANDIDATE ? members : 0;
 }
 
-static void draw_step(const struct list *list, const struct stage_step *step, uint64_t travelling, struct point at,
-                      enum ink ink) {
+static void draw_step(const struct list *list, const struct stage_step *step, uint64_t travelling, struct point at) {
     struct canvas *canvas = list->view->canvas;
     const double radius = list->dot * 0.34;
     for (uint32_t i = 0; i < list->view->stage->script->node_count && step->needed > 0; i++) {
         const double x = at.x + (i + 0.5) * list->dot;
         if ((travelling >> i & 1) != 0) {
-            canvas_circle(canvas, x, at.y, radius, pen_line(ink, 1.5));
-            canvas_circle(canvas, x, at.y, radius * 0.4, pen_fill(ink, 1));
+            canvas_circle(canvas, x, at.y, radius, pen_line(INK_GREEN, 1.5));
+            canvas_circle(canvas, x, at.y, radius * 0.4, pen_fill(INK_GREEN, 1));
         } else if ((step->members >> i & 1) != 0) {
-            canvas_circle(canvas, x, at.y, radius + 0.5, pen_fill(ink, 1));
+            canvas_circle(canvas, x, at.y, radius + 0.5, pen_fill(INK_GREEN, 1));
         } else if ((step->failed >> i & 1) != 0) {
-            cluster_view_cross(canvas, x, at.y, radius * 0.8, pen_line(INK_VERMILION, fmin(2, radius / 2)));
+            cross_draw(canvas, (struct point){x, at.y}, radius * 0.8, pen_line(INK_VERMILION, fmin(2, radius / 2)));
         } else {
             canvas_circle(canvas, x, at.y, radius, pen_line(INK_FAINT, fmin(1, radius / 3)));
         }
@@ -88,15 +87,14 @@ static void draw_step(const struct list *list, const struct stage_step *step, ui
 static void draw_round(const struct list *list, const struct stage_rounds *rounds, uint32_t number, struct rect row) {
     const struct stage_view *view = list->view;
     const struct stage_round *round = &rounds->rounds[number];
-    const enum ink ink = stage_ink(round->last->colour);
     const double y = row.y + row.height / 2;
     canvas_rounded(view->canvas, row, 4, pen_fill(INK_AREA, 1));
-    stage_draw_box(view->canvas, (struct rect){row.x, row.y, NUMBER_WIDTH, row.height}, ink, false,
-                   phrase_of("%" PRIu64, round->last->index).text);
+    stage_draw_box(view->canvas, (struct rect){row.x, row.y, NUMBER_WIDTH, row.height},
+                   stage_shade(round->last->colour), false, phrase_of("%" PRIu64, round->last->index).text);
     struct stage_label label = {.at = {row.x + NUMBER_WIDTH + 8, y}, .style = TYPE_AXIS, .ink = INK_TEXT};
     const struct rect owner = {row.x, row.y, list->steps_left - row.x - 4, row.height};
     if (!stage_draw_label(view->canvas, owner, label,
-                          phrase_of("by %s", view->facts->nodes[round->last->owner].name).text)) {
+                          phrase_of("by %s", stage_script_name(view->stage->script, round->last->owner)).text)) {
         stage_draw_label(view->canvas, owner, label,
                          phrase_of("by %s", stage_node_number(view, round->last->owner)).text);
     }
@@ -104,8 +102,7 @@ static void draw_round(const struct list *list, const struct stage_rounds *round
     for (uint32_t step = 0; step < rounds->step_count; step++) {
         const uint64_t travelling = strcmp(rounds->steps[step], round->last->text) == 0 ? on_their_way(view, round) : 0;
         const int moving = __builtin_popcountll(travelling);
-        draw_step(list, &round->steps[step], travelling, (struct point){list->steps_left + step * list->step_width, y},
-                  ink);
+        draw_step(list, &round->steps[step], travelling, (struct point){list->steps_left + step * list->step_width, y});
         if (moving > 0) {
             told = phrase_of("counting: %d arrived, %d on %s way",
                              __builtin_popcountll(round->steps[step].members & ~travelling), moving,

@@ -1,5 +1,5 @@
 /* One item on its way to many readers: its author, the queue, the workers, the readers, and its progress over time. */
-#include "viz/charts/cluster/cluster_view_internal.h"
+#include "viz/charts/node_mark.h"
 #include "viz/charts/stage/stage_internal.h"
 
 #include <math.h>
@@ -39,8 +39,8 @@ static void draw_author(const struct flow *flow) {
     struct canvas *canvas = flow->view->canvas;
     canvas_line(canvas, flow->author.x, flow->author.y, flow->queue.x, flow->author.y, pen_line(INK_LINE, 1.5));
     if (last != NULL && last->failed != 0) {
-        cluster_view_cross(canvas, (flow->author.x + radius + flow->queue.x) / 2, flow->author.y, 6,
-                           pen_line(INK_VERMILION, 3));
+        cross_draw(canvas, (struct point){(flow->author.x + radius + flow->queue.x) / 2, flow->author.y}, 6,
+                   pen_line(INK_VERMILION, 3));
     }
     canvas_circle(canvas, flow->author.x, flow->author.y, radius, pen_fill(last != NULL ? flow->ink : INK_LINE, 1));
     const struct point below = {flow->author.x, flow->author.y + 36};
@@ -209,7 +209,10 @@ void stage_draw_spread(const struct stage_view *view, struct rect area) {
     const struct stage_item *badge = stage_find(view->stage, STAGE_BADGE, NODE_NONE);
     struct flow flow = {.view = view, .spread = stage_spread_of(view->stage)};
     const struct stage_item *last = flow.spread.last;
-    flow.ink = last != NULL ? stage_ink(last->colour) : INK_FAINT;
+    flow.ink = INK_FAINT;
+    if (last != NULL) { /* pushing is writing, and a post that is not pushed is read */
+        flow.ink = last->note[0] != '\0' && last->failed == 0 ? INK_BLUE : INK_ORANGE;
+    }
     area = stage_draw_legend(
         view->canvas, area, 1,
         phrase_of("%s · filled dot: has it · %sring: reads now, in blue with it and in purple without",

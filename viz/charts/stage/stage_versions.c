@@ -2,6 +2,7 @@
  *
  * Microseconds and seconds both matter here. So the axis keeps the order of events, and shortens long pauses. */
 #include "sim/base/compare.h"
+#include "viz/charts/node_mark.h"
 #include "viz/charts/stage/stage_internal.h"
 
 #include <inttypes.h>
@@ -245,8 +246,8 @@ static void draw_part(const struct chart_of_key *chart, uint32_t row, const stru
         return;
     }
     if (chart->rows[row].is_hint) {
-        stage_draw_box(canvas, bar, stage->script->wish.is_own_key ? stage_value_ink(version.number) : INK_GREEN, true,
-                       "");
+        stage_draw_box(canvas, bar, pen_fill(stage->script->wish.is_own_key ? value_ink(version.number) : INK_GREEN, 1),
+                       true, "");
     } else {
         const double outdated = version.outdated <= stage->at ? x_of(chart, version.outdated) : INFINITY;
         const double fresh = fmin(fmax(outdated - bar.x, 0), bar.width);
@@ -254,7 +255,7 @@ static void draw_part(const struct chart_of_key *chart, uint32_t row, const stru
         const double purple = is_own ? 4 : bar.height;
         canvas_rect(canvas, (struct rect){bar.x, bar.y, is_own ? bar.width : fresh, bar.height},
                     version.is_empty ? pen_fill(INK_FAINT, 0.15)
-                                     : pen_fill(is_own ? stage_value_ink(version.number) : INK_GREEN, 0.5));
+                                     : pen_fill(is_own ? value_ink(version.number) : INK_GREEN, 0.5));
         canvas_rect(canvas, (struct rect){bar.x + fresh, bar.y + bar.height - purple, bar.width - fresh, purple},
                     pen_fill(INK_PURPLE, is_own ? 1 : 0.55));
     }
@@ -403,10 +404,7 @@ static void draw_call(const struct chart_of_key *chart, const struct stage_call 
     struct canvas *canvas = chart->view->canvas;
     const struct stage_item *replies = stage_replies(stage, call);
     const struct operation *it = call->operation;
-    enum ink ink = call->version != 0 ? INK_ORANGE : INK_BLUE;
-    if (stage->script->wish.is_own_key) {
-        ink = call->version != 0 ? stage_value_ink(call->version) : INK_TEXT;
-    }
+    const enum ink ink = stage_call_ink(stage, call);
     const double x = x_of(chart, time_of(stage, call)), bottom = chart->plot.y + chart->plot.height;
     const bool is_over = it->completed <= stage->at,
                is_wrong = is_over && (call->is_stale || it->outcome != OUTCOME_OK);
@@ -434,7 +432,7 @@ static void draw_call(const struct chart_of_key *chart, const struct stage_call 
         label.at.y += STAGE_LINE - 1;
         if (replies != NULL) {
             stage_draw_label(canvas, chart->area, label,
-                             phrase_of("via %s", chart->view->facts->nodes[replies->node].name).text);
+                             phrase_of("via %s", stage_script_name(stage->script, replies->node)).text);
         }
     } else {
         stage_draw_label(canvas, chart->area, label, name_call(stage, call).text);

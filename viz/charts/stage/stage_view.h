@@ -19,6 +19,4 @@ void stage_draw(const struct stage_view *view, struct rect area);
 /* Only the logs, slots or replicas. False: the stage has none. */
 bool stage_draw_state(const struct stage_view *view, struct rect area);
 
-enum ink stage_value_ink(uint32_t number); /* of the user's write with this number; 0: the key is empty */
-
 #endif

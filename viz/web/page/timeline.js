@@ -20,24 +20,19 @@ function bridged(values) {
     return filled;
 }
 
-/** A lane of shares from 0 to 1; what is missing to 1 is marked, and so are stale reads. @param {Lane} lane @param {number} top */
-function strip({ values, stale = [] }, top) {
-    const width = WIDTH / values.length, height = 14, bottom = top + 8 + height;
-    /** @param {(value: number) => number} share @param {string} look */
-    const bars = (share, look) => shape('path', {
-        class: look,
-        d: bridged(values).map((value, index) => value === null ? '' : `M${index * width} ${bottom}v${-height * share(value)}h${width}V${bottom}z`).join(''),
-    });
-    return [bars(() => 1, 'succeeded'), bars(value => value > 0.9995 ? 0 : Math.max(1 - value, 0.25), 'failed'), shape('path', {
-        class: 'stale', d: stale.map((count, index) => count > 0 ? `M${index * width} ${bottom - height}h${width}v${height / 2}h${-width}z` : '').join(''),
-    })];
+/** The engine has drawn it, as in the plots. @param {string} picture @param {number} top */
+function strip(picture, top) {
+    const drawing = /** @type {SVGElement} */ (new DOMParser().parseFromString(picture, 'text/html').querySelector('svg'));
+    const place = { y: top + 8, width: WIDTH, height: 14, preserveAspectRatio: 'none' };
+    for (const [name, value] of Object.entries(place)) drawing.setAttribute(name, String(value));
+    return [drawing];
 }
 
 /**
  * The run before is a thin line on the same scale. Where a value leaves out requests that failed, the line is marked, and no gap is
  * bridged. @param {Lane} lane @param {number} top
  */
-function lines({ values, before, most, partial = [] }, top) {
+function lines({ values = [], before, most, partial = [] }, top) {
     /** @param {(number | null)[]} row @param {string} look */
     const line = (row, look) => shape('path', {
         class: look,
@@ -47,12 +42,6 @@ function lines({ values, before, most, partial = [] }, top) {
     return [shape('path', { class: 'line zero', d: `M0 ${top + LANE - 3}H${WIDTH}` }), line(bridged(before ?? []), 'line before'),
         line(bridged(values).map((value, index) => partial[index] ? null : value), 'line'),
         line(values.map((value, index) => partial[index] ? value : null), 'line partial')];
-}
-
-/** The runs of slices without a value, as shares of the whole run. @param {(number | null)[]} values */
-function gapsOf(values) {
-    const marks = bridged(values).map(value => value === null ? '-' : 'x').join('');
-    return [...marks.matchAll(/-+/g)].map(({ index, 0: { length } }) => [index / values.length, (index + length) / values.length]);
 }
 
 export class Timeline {
@@ -107,14 +96,14 @@ export class Timeline {
         this.pointed.hidden = true;
         this.labels.replaceChildren(...lanes.map(({ label, summary = '', scale = '' }) =>
             Object.assign(group('span', '', label, element('small', scale)), { title: summary })));
-        this.gaps.replaceChildren(...lanes.map(({ values, gap }) => group('div', '', ...!gap ? [] : gapsOf(values).flatMap(([start, end]) => {
-            const from = Math.max(start * duration - this.from, 0), length = end * duration - this.from - from, words = element('span', gap);
+        this.gaps.replaceChildren(...lanes.map(({ gaps = [] }) => group('div', '', ...gaps.flatMap(gap => {
+            const from = Math.max(gap.from - this.from, 0), length = gap.to - this.from - from, words = element('span', gap.words);
             Object.assign(words.style, { left: percent(from), width: percent(length) });
             return length / (duration - this.from) >= GAP_ROOM ? [words] : [];
         }))));
         this.lanes.parentElement?.style.setProperty('--lanes', String(lanes.length));
         this.lanes.setAttribute('viewBox', `${left} 0 ${WIDTH - left} ${Math.max(lanes.length, 1) * LANE}`);
-        this.lanes.replaceChildren(...lanes.flatMap((lane, index) => (lane.kind === 'strip' ? strip : lines)(lane, index * LANE)));
+        this.lanes.replaceChildren(...lanes.flatMap((lane, index) => lane.picture ? strip(lane.picture, index * LANE) : lines(lane, index * LANE)));
         this.bands.replaceChildren(...bands.map(({ from, to, words }) => {
             const band = group('div', '', element('span', words));
             Object.assign(band.style, { left: percent(from - this.from), width: percent(Math.min(to, duration) - from) });

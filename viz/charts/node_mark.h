@@ -1,0 +1,30 @@
+/* The one drawing of a node, for maps, rings and diagrams. A leader has a ring and a crown, a candidate a dashed ring,
+ * a node that is down a cross, and a paused one two bars. A node is grey, unless its colour stands for its data. */
+#ifndef VIZ_CHARTS_NODE_MARK_H
+#define VIZ_CHARTS_NODE_MARK_H
+
+#include "sim/run/words/phrase.h"
+#include "viz/canvas/canvas.h"
+#include "viz/run/tracer.h"
+
+struct node_mark {
+    struct moment_look look;
+    const char *text; /* its data, such as the number of the write that it holds; or NULL */
+    struct pen fill;  /* alpha 0: plain grey */
+    bool is_hint;     /* it keeps the data for another node, so `fill` only outlines it */
+    double time_left; /* the share of its countdown; 0: it has none */
+};
+
+/* `alpha` is less than 1 while the node fades from one look into another. */
+void node_mark_draw(struct canvas *canvas, struct point at, double radius, const struct node_mark *mark, double alpha);
+double node_mark_reach(double radius); /* from its middle to the outer edge of its rings */
+/* As much of a system's name as fits into a node: "store" for "feed-store", or else its first letters. */
+struct phrase node_mark_letters(struct canvas *canvas, double radius, const char *system);
+
+void cross_draw(struct canvas *canvas, struct point at, double size, struct pen pen);
+
+/* The colour of the user's write with this number, and that of text on it. 0: the key is empty. */
+enum ink value_ink(uint32_t number);
+enum ink text_ink_on(struct pen fill);
+
+#endif
