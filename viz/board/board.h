@@ -32,8 +32,8 @@ struct board board_of(const struct run *run, const struct facts *facts, const st
  *   slices    the time at which each slice of the lanes begins, in words
  *   axes      [[{at, words}]]: ticks for the time, from the finest to the coarsest
  *   lanes     [{label, words}], with words for each slice.
- *             A strip has a `picture`, in SVG. One of requests has `gaps` [{from, to, words}]. One of a partition's
- *             side has a `summary`, and `ends`, the last time at which the side exists.
+ *             A strip has a `picture`, in SVG. One of requests has `gaps` [{from, to, words}], and the scenario's name
+ *             of its `region`. One of a partition's side has a `summary`, and `ends`, the last time at which it exists.
  *             A line has `values`, which are null where no request tells, and those of the run `before`. `most` is its
  *             top, and `scale` the same in words. The p99 is `partial` in slices in which more than 1% of the requests
  *             fail.

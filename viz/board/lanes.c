@@ -1,8 +1,8 @@
 #include "viz/board/lanes.h"
 
-#include "sim/run/words/fault_words.h"
 #include "viz/board/strips.h"
 #include "viz/canvas/axis.h"
+#include "viz/run/place_words.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -34,11 +34,13 @@ static void put_ramp(const struct run *run, struct json_writer *json) {
     }
 }
 
-static void put_bands(const struct run *run, struct json_writer *json) {
+static void put_bands(const struct run *run, const struct facts *facts, struct json_writer *json) {
     json_begin_array(json, "bands");
-    for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster) && i < MOST_BANDS; i++) {
-        const struct fault_occurrence *it = cluster_occurrence(run->cluster, i);
-        put_band(json, run, (struct interval){it->start, it->end}, "fault", fault_event_words(run, it).text);
+    for (uint32_t i = 0; i < facts->fault_count && i < MOST_BANDS; i++) {
+        const struct fact_fault *it = &facts->faults[i];
+        struct phrase words = phrase_of("%s", it->words);
+        place_words_replace(facts, words.text, sizeof words.text);
+        put_band(json, run, (struct interval){it->from, it->until}, "fault", words.text);
     }
     for (uint32_t i = 0; i < run->scenario->phase_count && i < MOST_BANDS; i++) {
         const struct phase_config *it = &run->scenario->phases[i];
@@ -165,7 +167,7 @@ static void put_times(struct json_writer *json, const struct course *course) {
 
 void lanes_put(const struct run *run, const struct facts *facts, const struct course *course,
                const struct course *before, struct json_writer *json) {
-    put_bands(run, json);
+    put_bands(run, facts, json);
     put_times(json, course);
     json_begin_array(json, "lanes");
     strips_put(facts, json);

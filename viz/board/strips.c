@@ -6,6 +6,7 @@
 #include "viz/run/fact_sides.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 enum { MOST_LANES = 5, WIDTH = 3 * COURSE_SLICES, HEIGHT = 14 };
 
@@ -87,12 +88,23 @@ static void put_gaps(const struct facts *facts, uint32_t members, struct json_wr
     json_end(json);
 }
 
+/* The diagram calls a region as the scenario does. "": that is the name of its place too, or this is no place. */
+static const char *region_of(const struct facts *facts, const char *place) {
+    for (uint32_t i = 0; i < facts->region_count; i++) {
+        if (strcmp(facts->regions[i], place) == 0 && strcmp(facts->network->regions[i], place) != 0) {
+            return facts->network->regions[i];
+        }
+    }
+    return "";
+}
+
 static void put_requests(const struct facts *facts, uint32_t members, struct json_writer *json) {
     struct count counts[COURSE_SLICES] = {{0}};
     struct canvas *canvas = new_canvas();
     request_lane_draw_compact(
         canvas, &(struct lanes_view){.marks = facts->marks, .plot = whole, .until = facts->duration}, members);
     begin_strip(json, request_lane_name(facts->marks, members).text, canvas);
+    json_put_string(json, "region", region_of(facts, request_lane_name(facts->marks, members).text));
     count_requests(facts, members, counts);
     json_begin_array(json, "words");
     for (uint32_t i = 0; i < COURSE_SLICES; i++) {

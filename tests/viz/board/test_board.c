@@ -383,13 +383,15 @@ END_TEST
 START_TEST(the_timeline_has_the_lanes_of_the_plots) {
     static const char regions[] =
         "{'duration': '20s', 'warmup': '2s', 'network': {'regions': ['us-east-1', 'ap-northeast-1']},"
-        "'systems': {'api': {'model': 'station', 'place': {'us-east-1': 1}}},"
+        "'systems': {'api': {'model': 'station', 'placement': {'us-east-1': 1}}},"
         "'workload': {'kind': 'requests', 'clients': {'us-east-1': 1, 'ap-northeast-1': 1}, 'until': '16s',"
-        "'arrivals': {'uniform': '100/s'}, 'timeout': '500ms', 'attempts': 20, 'deadline': '10s'},"
+        "'arrivals': {'uniform': '100/s'}, 'retries': {'timeout': '1s', 'attempts': 20}, 'deadline': '10s'},"
         "'faults': [{'at': '5s', 'for': '5s', 'partition': {'isolate': 'ap-northeast-1'}}]}";
     struct shown *it = show(regions, NULL, NULL, NULL);
     ck_assert_str_eq(words_at(it, "lanes.0.label"), "Virginia");
     ck_assert_str_eq(words_at(it, "lanes.1.label"), "Tokyo");
+    ck_assert_str_eq(words_at(it, "lanes.1.region"), "ap-northeast-1");
+    ck_assert_str_eq(words_at(it, "bands.0.words"), "Tokyo is cut off");
     ck_assert_str_eq(words_at(it, "lanes.1.words.10"), "warm-up");
     ck_assert_ptr_eq(strstr(words_at(it, "lanes.1.words.70"), "0 of "), words_at(it, "lanes.1.words.70"));
     ck_assert_ptr_null(strstr(words_at(it, "lanes.0.picture"), "vermilion"));

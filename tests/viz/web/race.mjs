@@ -67,8 +67,12 @@ for (const [name, device] of Object.entries({ desktop: DESKTOP, phone: { ...PHON
     await page.locator('#gallery-picture button[aria-label^="Watch “Quorums of one (r: 2)”"]').first().waitFor();
     expect(`${name}: the browser's Back shows the table, with the edited design`, String(await page.isVisible('#race')), 'false');
     await page.locator('#gallery[aria-busy="false"]').waitFor();
-    /* A design's row comes first, and then its mark in the plot, where reads are slower further right. */
-    const markOf = (/** @type {string} */ design) => page.locator(`#gallery-picture button[aria-label^="Watch “${design}”"]`).nth(1).boundingBox();
+    /* A design's first round button is its mark in the plot of normal times, where reads are slower further right. */
+    const markOf = async (/** @type {string} */ design) => {
+        const buttons = await page.locator(`#gallery-picture button[aria-label^="Watch “${design}”"]`).all();
+        const boxes = await Promise.all(buttons.map((/** @type {any} */ button) => button.boundingBox()));
+        return boxes.filter(box => box.width < 30 && Math.abs(box.width - box.height) < 1).sort((a, b) => a.y - b.y)[0];
+    };
     const [old, edited] = [await markOf('Quorums of one'), await markOf('Quorums of one (r: 2)')];
     tell(`${name}: a higher r moves the mark in the PACELC plot`, edited.x > old.x + 80 ? [] : [`from ${old.x} to ${edited.x}`]);
     await shoot(page, `race-table-${name}`);

@@ -97,13 +97,20 @@ static const cJSON *find_lane(const cJSON *board, const char *label) {
     return NULL;
 }
 
-static double sum_of(const cJSON *numbers) {
-    const cJSON *number;
-    double sum = 0;
-    cJSON_ArrayForEach(number, numbers) {
-        sum += number->valuedouble;
+/* The sum over all slices, which say "9 of 10 served, 2 stale". */
+static uint64_t stale_in_lane(const cJSON *board, const char *label) {
+    const cJSON *words;
+    uint64_t sum = 0;
+    cJSON_ArrayForEach(words, json_get(find_lane(board, label), "words")) {
+        const char *stale = strstr(words->valuestring, "served, ");
+        sum += stale != NULL ? strtoull(stale + strlen("served, "), NULL, 10) : 0;
     }
     return sum;
+}
+
+static uint64_t stale_in_run(void) {
+    const struct measures *measures = loaded()->run->measures;
+    return measures_stale_reads(measures, measures_find_window(measures, "all"), 0).stale;
 }
 
 /* ---- A design ---- */
@@ -253,9 +260,8 @@ START_TEST(each_side_shows_what_it_serves_and_what_is_stale) {
         ck_assert_uint_eq(sides->rows[i].asked, side->asked[OP_READ] + side->asked[OP_WRITE]);
         ck_assert_uint_eq(sides->rows[i].served, side->served[OP_READ] + side->served[OP_WRITE]);
         ck_assert_uint_eq(sides->rows[i].stale, side->stale_reads);
-        ck_assert_double_eq(sum_of(json_get(find_lane(board, sides->rows[i].name.text), "stale")),
-                            (double)side->stale_reads);
     }
+    ck_assert_uint_eq(stale_in_lane(board, "east") + stale_in_lane(board, "west"), stale_in_run());
     cJSON_Delete(board);
     ck_assert(has_label(canvas, "east") && has_label(canvas, "west") && mentions("not served: all writes"));
     ck_assert(mentions(" stale reads"));
@@ -303,9 +309,12 @@ START_TEST(a_partition_into_three_groups_cuts_off_two_and_its_stale_reads_are_to
               has_label(canvas, "side store/3, 4, 5"));
     cJSON *board = page_board();
     const struct measures *measures = loaded()->run->measures;
-    const struct stale_reads all = measures_stale_reads(measures, measures_find_window(measures, "all"), 0);
-    ck_assert_uint_gt(all.stale, 0);
-    ck_assert_double_eq(sum_of(json_get(find_lane(board, "stale reads"), "values")), (double)all.stale);
+    ck_assert_uint_gt(stale_in_run(), 0);
+    ck_assert_uint_eq(stale_in_lane(board, "all clients"), stale_in_run());
+    for (uint32_t i = 0; i < measures_side_count(measures); i++) {
+        ck_assert_uint_eq(stale_in_lane(board, loaded()->facts->sides->rows[i].name.text),
+                          measures_side(measures, i)->stale_reads);
+    }
     cJSON_Delete(board);
     struct text answer = {0};
     ck_assert_ptr_nonnull(

@@ -69,10 +69,12 @@ export class Headline {
         this.change.className = `change ${tone === 'bad' && change?.tone === 'worse' ? '' : change?.tone ?? ''}`;
     }
 
-    /** The verdict and the names take one line, which unfolds. @param {string} verdict @param {import('./shapes.js').Board['findings']} findings */
+    /** The verdict and the warnings that it counts take one line, which unfolds.
+     * @param {string} verdict @param {import('./shapes.js').Board['findings']} findings */
     showFindings(verdict, findings) {
         this.findings.hidden = findings.length === 0;
-        write(this.verdict, `${verdict}: ${[...new Set(findings.map(finding => finding.name))].join(', ')}`);
+        const warnings = findings.filter(finding => finding.level === 'warning'), named = warnings.length > 0 ? warnings : findings;
+        write(this.verdict, `${verdict}: ${[...new Set(named.map(finding => finding.name))].join(', ')}`);
         this.findingList.replaceChildren(...findings.map(({ level, name, text }) => element('li', `${level} ${name}: ${text}`)));
     }
 

@@ -52,7 +52,8 @@
  * @property {Field | null} length
  *
  * @typedef {{label: string, words: string[], picture?: string, gaps?: {from: number, to: number, words: string}[], summary?: string,
- *     ends?: number, values?: (number | null)[], before?: (number | null)[], most?: number, scale?: string, partial?: boolean[]}} Lane
+ *     region?: string, ends?: number, values?: (number | null)[], before?: (number | null)[],
+ *     most?: number, scale?: string, partial?: boolean[]}} Lane
  * @typedef {{words: string, tone: string, moved: {label: string, before: string, after: string, tone: string}[]}} Change
  *
  * @typedef {object} Board A run as a whole.

@@ -94,8 +94,8 @@ export class Timeline {
         write(this.length, board ? `of ${board.length}` : '');
         this.board = board;
         this.pointed.hidden = true;
-        this.labels.replaceChildren(...lanes.map(({ label, summary = '', scale = '' }) =>
-            Object.assign(group('span', '', label, element('small', scale)), { title: summary })));
+        this.labels.replaceChildren(...lanes.map(({ label, summary = '', scale = '', region = '' }) =>
+            Object.assign(group('span', '', label, element('small', scale || region)), { title: summary })));
         this.gaps.replaceChildren(...lanes.map(({ gaps = [] }) => group('div', '', ...gaps.flatMap(gap => {
             const from = Math.max(gap.from - this.from, 0), length = gap.to - this.from - from, words = element('span', gap.words);
             Object.assign(words.style, { left: percent(from), width: percent(length) });
