@@ -183,8 +183,8 @@ void rf_mark_victory(const struct node *node, const struct raft *raft) {
     char text[128];
     tally.note = "elected";
     to->mark(to, &tally);
-    snprintf(text, sizeof text, "%s has %d of %d votes, and leads term %" PRIu64, to->name(to, raft->self),
-             __builtin_popcountll(raft->ballot.granted), count_voters(raft), raft->ballot.term);
+    snprintf(text, sizeof text, "%s has enough votes, and leads term %" PRIu64, to->name(to, raft->self),
+             raft->ballot.term);
     say(raft, to, RANK_HAPPENS, text, "It will make every other log equal to its own.");
 }
 

@@ -25,9 +25,9 @@ static int by_name(const void *a, const void *b) {
     return strcmp(one->name, other->name);
 }
 
-/* Avoids the colours that are reserved for outcomes, reads and writes. An unlisted type looks like the first type. */
+/* Avoids the colours of outcomes, reads, writes and values. An unlisted type looks like the first type. */
 struct message_look message_look_of(const struct facts *facts, const char *type) {
-    static const enum ink inks[] = {INK_INDIGO, INK_SKY, INK_BROWN, INK_TEAL, INK_OLIVE};
+    static const enum ink inks[] = {INK_INDIGO, INK_TEAL, INK_OLIVE};
     enum { INKS = sizeof inks / sizeof inks[0], ROUNDS = 3 };
     for (uint32_t i = 0; i < facts->message_count; i++) {
         const struct fact_message *message = &facts->messages[i];

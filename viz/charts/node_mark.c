@@ -5,18 +5,21 @@
 
 enum { LEAST_WITH_RINGS = 4 }; /* a smaller node is only a dot */
 
-/* These inks have no fixed meaning, unlike those of reads, writes and outcomes. Indigo would pass for the purple of a
- * stale read. */
+/* Reads, writes, outcomes and messages have other inks. */
 enum ink value_ink(uint32_t number) {
-    static const enum ink inks[] = {INK_SKY, INK_BROWN, INK_TEAL, INK_OLIVE};
+    static const enum ink inks[] = {INK_SKY, INK_BROWN, INK_TEXT};
     return number == 0 ? INK_FAINT : inks[(number - 1) % (sizeof inks / sizeof inks[0])];
+}
+
+struct pen value_fill(uint32_t number) {
+    return pen_fill(value_ink(number), number == 0 ? 0 : 1);
 }
 
 enum ink text_ink_on(struct pen fill) {
     if (fill.alpha < 1) {
         return INK_TEXT;
     }
-    return fill.ink == INK_SKY || fill.ink == INK_OLIVE ? INK_ON_ORANGE : INK_ON_BLUE;
+    return fill.ink == INK_SKY ? INK_ON_ORANGE : INK_ON_BLUE;
 }
 
 void cross_draw(struct canvas *canvas, struct point at, double size, struct pen pen) {

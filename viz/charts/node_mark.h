@@ -25,6 +25,7 @@ void cross_draw(struct canvas *canvas, struct point at, double size, struct pen 
 
 /* The colour of the user's write with this number, and that of text on it. 0: the key is empty. */
 enum ink value_ink(uint32_t number);
+struct pen value_fill(uint32_t number); /* of a node that holds it */
 enum ink text_ink_on(struct pen fill);
 
 #endif

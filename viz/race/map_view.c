@@ -218,7 +218,7 @@ static void draw_node(const struct view *view, node_id node) {
     struct node_mark mark = {.look = {state->is_up, state->is_paused, has_peers ? state->role : ROLE_NONE},
                              .text = text.text};
     if (state->value != VALUE_NONE) {
-        mark.fill = pen_fill(value_ink((uint32_t)state->value), 1);
+        mark.fill = value_fill((uint32_t)state->value);
     }
     if (state->countdown.due > view->now && state->countdown.whole > 0) {
         mark.time_left = (double)(state->countdown.due - view->now) / (double)state->countdown.whole;
@@ -411,10 +411,13 @@ static void draw_answer(struct view *view, uint32_t place, bool invites) {
     if (request == NULL && !invites) {
         return;
     }
-    const struct answer answer =
+    struct answer answer =
         request != NULL
             ? race_answer(view->race, request)
             : (struct answer){phrase_of("%s", race_is_feed(view->race) ? "post or load" : "write or read"), INK_BLUE};
+    if (request != NULL && race_overwrite(view->race, view->side, view->now).write == request) {
+        answer = (struct answer){phrase_of("wrote %u: overwritten", request->number), INK_VERMILION};
+    }
     const bool is_crowded = view->map->radius < 18;
     const enum type_style style = is_crowded ? TYPE_SMALL_STRONG : TYPE_STRONG;
     const struct rect own = box_of(view, place);
@@ -461,15 +464,17 @@ static void draw_fan_out(struct view *view) {
 /* ---- The whole ---- */
 
 static void draw_warning(struct view *view) {
-    enum { LEADING = 16, PADDING = 7, LINK_WIDTH = 100 }; /* "Look inside" may stand beside it */
+    enum { LEADING = 16, PADDING = 7, LINK_WIDTH = 100 };
     struct text words = {0};
-    recording_add_warnings(view->own->recording, 1, &words);
-    if (words.length == 0) {
+    const struct findings *findings = view->own->recording->findings;
+    if (findings->count == findings_count(findings, FINDING_NOTE)) {
         return;
     }
+    text_add(&words, "Whole run · ");
+    recording_add_warnings(view->own->recording, 1, &words);
     const char *warning = words.bytes;
-    const double width =
-        fmin(canvas_measure(view->canvas, TYPE_STRONG, warning) + 1, view->area.width - LINK_WIDTH - 2 * PADDING);
+    const double room = view->area.width - (race_has_links_on_map(view->race) ? LINK_WIDTH : 0);
+    const double width = fmin(canvas_measure(view->canvas, TYPE_STRONG, warning) + 1, room - 2 * PADDING);
     const uint32_t lines = canvas_paragraph_lines(view->canvas, width, TYPE_STRONG, warning);
     view->warning_height = lines * LEADING + PADDING + 2;
     const struct rect box = {view->area.x, view->area.y + view->area.height - view->warning_height, width + 2 * PADDING,

@@ -41,7 +41,8 @@ static void offer_node(const struct race *race, struct menu *menu) {
     const struct phrase name = node_name(race->sides[menu->side].scenario, menu->subject);
     struct node_state states[RACE_MOST_NODES];
     recording_states(race->sides[menu->side].recording, race_now(race), states);
-    set_title(menu, place->is_region ? phrase_of("%s in %s", name.text, place->label).text : name.text);
+    const struct phrase node = place->is_region ? phrase_of("%s in %s", name.text, place->label) : name;
+    set_title(menu, phrase_of("%s%s", node.text, race->side_count > 1 ? ", in both designs" : "").text);
     add_choice(menu, states[menu->subject].is_up ? "Crash" : "Restart",
                (struct menu_choice){.action = DO_CRASH_OR_RESTART});
     if (race->map->count > 1) {

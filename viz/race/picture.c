@@ -137,10 +137,14 @@ static double draw_link(struct canvas *canvas, struct point right, const char *w
     return plate.x;
 }
 
+bool race_has_links_on_map(const struct race *race) {
+    return !race->is_unfolded && race->layout.sides[0].scores.width <= 590;
+}
+
 /* A feed has no logs to unfold. */
 static void draw_inside_links(struct canvas *canvas, const struct race *race, uint32_t side) {
     const struct rect below = race->layout.sides[side].scores;
-    struct point at = {below.x + below.width, below.width > 590 || race->is_unfolded ? below.y + 16 : below.y - 13};
+    struct point at = {below.x + below.width, race_has_links_on_map(race) ? below.y - 13 : below.y + 16};
     if (race->is_unfolded || race_is_feed(race)) {
         at.x = draw_link(canvas, at, "Full player ›", RACE_PLAYER, side) - 12;
     }

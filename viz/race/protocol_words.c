@@ -20,7 +20,8 @@ static struct phrase round_words(const struct race *race, uint32_t side, const s
 }
 
 uint32_t campaign_count(const struct campaign *campaign, sim_time at) {
-    return 1 + (uint32_t)__builtin_popcountll(campaign_answers(campaign, ELECTION_GRANTS, at));
+    const uint32_t count = 1 + (uint32_t)__builtin_popcountll(campaign_answers(campaign, ELECTION_GRANTS, at));
+    return count < campaign->needed ? count : campaign->needed;
 }
 
 /* The candidate waits for answers, or has only just got the last one. */
@@ -66,16 +67,35 @@ static struct phrase voter_words(const struct race *race, uint32_t side, const s
     if (voters == 0) {
         return phrase_of("it needs no other node");
     }
-    const struct phrase others = __builtin_popcountll(voters) == 1
-                                     ? node_words(race, side, (node_id)__builtin_ctzll(voters))
-                                     : phrase_of("%d others", __builtin_popcountll(voters));
-    return phrase_of("with %s it has the %u %s that it needs", others.text, won->needed, won->wanted);
+    if (__builtin_popcountll(voters) > 1) {
+        return phrase_of("it has the %u %s that it needs", won->needed, won->wanted);
+    }
+    return phrase_of("with %s it has the %u %s that it needs",
+                     node_words(race, side, (node_id)__builtin_ctzll(voters)).text, won->needed, won->wanted);
+}
+
+/* Another node's campaign that was under way at the same time, with a lower term or ballot; NULL: none. */
+static const struct campaign *outbid_rival(const struct side *side, const struct campaign *won) {
+    const struct elections *elections = &side->recording->elections;
+    for (const struct campaign *it = elections->campaigns; it < elections->campaigns + elections->count; it++) {
+        const bool is_rival = it->candidate != won->candidate && !it->is_trial && !it->is_won && it->round < won->round;
+        if (is_rival && it->began < won->ended && it->ended > won->began && is_answered(it, won->ended)) {
+            return it;
+        }
+    }
+    return NULL;
 }
 
 static struct phrase timeout_words(const struct race *race, uint32_t side, const struct campaign *won, sim_time since) {
     const struct phrase winner = node_words(race, side, won->candidate), round = round_words(race, side, won);
     const struct campaign *first = first_try(&race->sides[side], won, since, true);
     const struct phrase voters = voter_words(race, side, won);
+    const struct campaign *rival = outbid_rival(&race->sides[side], won);
+    if (rival != NULL) {
+        return phrase_of("%s won %s: its timer ran out, and %s. %s asked too, but its %s was lower.", winner.text,
+                         round.text, voters.text, node_words(race, side, rival->candidate).text,
+                         round_words(race, side, rival).text);
+    }
     if (first->candidate == won->candidate) {
         const bool is_very_first = first_try(&race->sides[side], won, since, false)->candidate == won->candidate;
         return phrase_of("%s won %s: its timer ran out first%s, and %s.", winner.text, round.text,
@@ -111,7 +131,12 @@ struct phrase race_campaign_words(const struct race *race, uint32_t side) {
     const sim_time now = race_now(race);
     for (uint32_t i = 0; i < elections->count; i++) {
         const struct campaign *it = &elections->campaigns[i];
-        if (it->is_decisive && it->began <= now && now < it->ended) {
+        const bool is_open = it->is_decisive && it->began <= now && now < it->ended;
+        if (is_open && campaign_count(it, now) == it->needed) {
+            return phrase_of("%s has the %u %s that it needs, and prepares to lead.",
+                             node_words(race, side, it->candidate).text, it->needed, it->wanted);
+        }
+        if (is_open) {
             const struct phrase aim = it->is_trial ? phrase_of("to see whether it could win")
                                                    : phrase_of("in %s", round_words(race, side, it).text);
             return phrase_of("%s asks for %s %s. It has %u of the %u that it needs.",

@@ -204,7 +204,7 @@ bool race_is_behind_wall(const struct race *race, uint32_t side, const struct ra
 
 /* ---- protocol_words.c ---- */
 
-uint32_t campaign_count(const struct campaign *campaign, sim_time at); /* its own vote, and those that have arrived */
+uint32_t campaign_count(const struct campaign *campaign, sim_time at); /* the votes so far, up to those that it needs */
 bool campaign_is_open(const struct campaign *campaign, sim_time at);
 const struct campaign *race_last_victory(const struct side *side, sim_time at); /* NULL: none so far */
 /* Why this node has won. Campaigns before `since` do not count as its rivals. */
@@ -228,6 +228,7 @@ void race_target(struct canvas *canvas, struct rect rect, enum race_item item, u
 struct rect race_pill_box(struct canvas *canvas, struct point middle, enum type_style style, const char *text);
 void race_pill(struct canvas *canvas, struct rect box, enum type_style style, enum ink ink, const char *text);
 
+bool race_has_links_on_map(const struct race *race); /* the table is too narrow for "Look inside" */
 void map_draw(struct canvas *canvas, const struct race *race, uint32_t side);
 struct point endpoint_point(const struct race *race, uint32_t side, node_id endpoint); /* on the canvas */
 

@@ -200,8 +200,9 @@ static void draw_events(struct canvas *canvas, const struct race *race, struct r
     double free_from = band.x;
     for (const struct race_fault *it = recording->faults; it < recording->faults + recording->fault_count; it++) {
         const double left = x_of(race, band, it->from);
-        canvas_rounded(canvas, (struct rect){left, band.y, fmax(x_of(race, band, it->until) - left, 2), band.height}, 4,
-                       pen_fill(INK_BAND, 1));
+        const struct rect bar = {left, band.y, fmax(x_of(race, band, it->until) - left, 2), band.height};
+        canvas_rounded(canvas, bar, 4, pen_fill(INK_BAND, 1));
+        canvas_rounded(canvas, bar, 4, (struct pen){INK_FAINT, 1, 0.5, 0}); /* it may lie on an earlier fault */
     }
     for (const struct race_fault *it = recording->faults; it < recording->faults + recording->fault_count; it++) {
         const double left = fmax(x_of(race, band, it->from) + 6, free_from),

@@ -396,6 +396,22 @@ START_TEST(an_election_is_counted_and_explained) {
 }
 END_TEST
 
+/* With this seed, a node in Frankfurt and that in Tokyo ask at nearly the same time. */
+START_TEST(a_winner_that_outbids_a_rival_says_so) {
+    struct user *user = open_race(race_usual_scenario);
+    race_choose_design(user->race, 0, 3);
+    race_step_nodes(user->race, 0, true);
+    race_crash_or_restart(user->race, 0, 0);
+    const sim_time elected = race_next_election(&user->race->sides[0], race_now(user->race));
+    go_to(user, elected - 50 * SIM_MILLISECOND);
+    expect_said(user, "Tokyo has the 3 promises that it needs, and prepares to lead.");
+    go_to(user, elected);
+    expect_said(user, "Tokyo won ballot 3: its timer ran out, and it has the 3 promises that it needs. "
+                      "Frankfurt asked too, but its ballot 2 was lower.");
+    close_race(user);
+}
+END_TEST
+
 /* Only writes on both sides of a cut conflict. */
 START_TEST(a_write_is_called_overwritten_only_if_its_successor_never_saw_it) {
     struct user *user = open_race(STORES(THREE_REGIONS, RAFT_AND_QUORUMS));
@@ -404,6 +420,7 @@ START_TEST(a_write_is_called_overwritten_only_if_its_successor_never_saw_it) {
     choose(user, "Write or read from Virginia", "Write 2");
     press(user, "Heal");
     rest(user);
+    ck_assert(shows(user, user->race->layout.sides[1].map, "wrote 1: overwritten") == (_i == 0));
     if (_i == 0) {
         expect_said(
             user, "B: Your acknowledged write of 1 is overwritten. During the cut, Tokyo wrote 1 and Virginia wrote 2");
@@ -619,6 +636,7 @@ static Suite *make_suite(void) {
     tcase_add_test(cases, writes_that_hang_do_not_look_healthy);
     tcase_add_test(cases, the_clock_rests_after_the_election);
     tcase_add_loop_test(cases, an_election_is_counted_and_explained, 0, 3);
+    tcase_add_test(cases, a_winner_that_outbids_a_rival_says_so);
     tcase_add_loop_test(cases, a_write_is_called_overwritten_only_if_its_successor_never_saw_it, 0, 2);
     tcase_add_loop_test(cases, looking_inside_keeps_the_clock_and_marks_the_write, 0, 2);
     tcase_add_loop_test(cases, the_player_has_the_numbers_names_and_clicks_of_the_race, 0, 3);

@@ -86,7 +86,7 @@ static void click_label(const char *text) {
 /* ---- What it follows, and how fast ---- */
 
 START_TEST(the_key_e_steps_through_an_election) {
-    static const char *const steps[] = {"stands for term 2", "votes for", "of 5 votes, and leads term 2"};
+    static const char *const steps[] = {"stands for term 2", "votes for", "has enough votes, and leads term 2"};
     size_t found = 0;
     open_raft();
     player_seek(player, 2 * SIM_SECOND);

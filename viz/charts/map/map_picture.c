@@ -235,7 +235,7 @@ static void draw_node(const struct sheet *sheet, node_id id) {
     const struct point at = on_canvas(sheet, spot.at);
     const double radius = map_node_radius(&sheet->map, spot.place) - 2;
     if (view->stage != NULL) {
-        stage_draw_node_on_map(view, id, at, radius);
+        stage_draw_node(view, id, at, radius, false);
         return;
     }
     const struct rect box = {at.x - radius, at.y - radius, 2 * radius, 2 * radius};

@@ -104,7 +104,7 @@ static void draw_mark(const struct diagram *diagram, const struct mark *mark) {
                            .alpha = alpha,
                            .dash = mark->kind == MARK_ROLE && mark->a == ROLE_CANDIDATE ? 2.5 : 0};
         canvas_circle(canvas, x, y, 4.5, pen_fill(INK_PAPER, 1));
-        canvas_circle(canvas, x, y, 4.5, pen_fill(INK_SKY, is_leader ? 0.8 : 0));
+        canvas_circle(canvas, x, y, 4.5, pen_fill(INK_FAINT, is_leader ? 0.6 : 0));
         canvas_circle(canvas, x, y, 4.5, ring);
     }
 }

@@ -212,7 +212,7 @@ void stage_draw_cells(const struct stage_view *view, struct rect area) {
     const struct stage_item *first = stage_find(view->stage, STAGE_CELL, NODE_NONE);
     const uint32_t rows = view->stage->script->node_count;
     area = stage_draw_heading(view, area, first->title, false);
-    const char *own = view->stage->script->wish.is_own_key ? "round: your write · " : "";
+    const char *own = view->stage->script->wish.is_own_key ? "circle: the value that you wrote · " : "";
     area = stage_draw_legend(view->canvas, area, 1, phrase_of("%s%s", own, first->legend).text);
     struct table table = {.view = view, .area = area, .top = area.y + INDICES - 4};
     table.area.y -= 6;

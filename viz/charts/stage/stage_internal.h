@@ -55,10 +55,8 @@ struct stage_ring {
 /* `place` need not be whole. A `distance` of 1 is on the ring, and 0 is its centre. */
 struct point stage_ring_point(const struct stage_ring *ring, double place, double distance);
 void stage_draw_ring(const struct stage_view *view, struct rect area);
-/* A node with its badge or version, its countdown, and the targets for clicks. */
-void stage_draw_node(const struct stage_view *view, node_id id, struct point at, double radius);
-/* The same without its badge, and with a ring for each request that it has answered. */
-void stage_draw_node_on_map(const struct stage_view *view, node_id id, struct point at, double radius);
+/* A node with its version or else its badge, its countdown, and the targets for clicks. */
+void stage_draw_node(const struct stage_view *view, node_id id, struct point at, double radius, bool shows_badge);
 struct phrase stage_node_note(const struct stage_view *view, node_id id, enum ink *ink); /* "holds a read lease" */
 
 /* ---- The wall of a partition (stage_wall.c) ---- */

@@ -139,7 +139,7 @@ static void fill_node(const struct stage_view *view, node_id id, bool shows_badg
     if (own->is_kept) {
         *version = stage_version_of(stage->script, own->value, own->value != 0, stage->at);
         mark->text = version->name;
-        mark->fill = pen_fill(value_ink(version->number), 1);
+        mark->fill = value_fill(version->number);
     } else if (copy != NULL) {
         *version = stage_version_of(stage->script, (int64_t)copy->index, copy->whole, stage->at);
         const enum ink ink =
@@ -158,7 +158,7 @@ static void add_target(struct canvas *canvas, struct point at, double reach, enu
                               .rect = {at.x - reach, at.y - reach, 2 * reach, 2 * reach}, .kind = kind, .node = id});
 }
 
-static void draw_node(const struct stage_view *view, node_id id, struct point at, double radius, bool shows_badge) {
+void stage_draw_node(const struct stage_view *view, node_id id, struct point at, double radius, bool shows_badge) {
     const struct stage_item *countdown = stage_find(view->stage, STAGE_COUNTDOWN, id);
     const struct moment_fade *fade = view->moment->fade;
     const double share = fade != NULL ? fade->shares[id] : 1;
@@ -175,23 +175,6 @@ static void draw_node(const struct stage_view *view, node_id id, struct point at
     }
     node_mark_draw(view->canvas, at, radius, &mark, share);
     add_target(view->canvas, at, radius, TARGET_NODE, id);
-}
-
-void stage_draw_node(const struct stage_view *view, node_id id, struct point at, double radius) {
-    draw_node(view, id, at, radius, true);
-}
-
-void stage_draw_node_on_map(const struct stage_view *view, node_id id, struct point at, double radius) {
-    const struct stage_pair pair = stage_pair_of(view->stage);
-    const struct stage_call *const calls[] = {pair.write, pair.read};
-    draw_node(view, id, at, radius, false);
-    for (int i = 0; i < 2; i++) {
-        const struct stage_item *replies = calls[i] != NULL ? stage_replies(view->stage, calls[i]) : NULL;
-        if (replies != NULL && (replies->members >> (id - view->stage->script->first) & 1) != 0) {
-            canvas_circle(view->canvas, at.x, at.y, radius + 3.5 * (i + 1),
-                          pen_line(stage_call_ink(view->stage, calls[i]), 2));
-        }
-    }
 }
 
 /* Rings around the nodes that have replied to a call. */
@@ -348,7 +331,7 @@ void stage_draw_ring(const struct stage_view *view, struct rect area) {
     stage_draw_wall(view, &ring);
     stage_draw_message_lines(view, &ring);
     for (uint32_t i = 0; i < ring.count; i++) {
-        stage_draw_node(view, ring.order[i], stage_ring_point(&ring, i, 1), ring.radius);
+        stage_draw_node(view, ring.order[i], stage_ring_point(&ring, i, 1), ring.radius, true);
     }
     const struct stage_pair pair = stage_pair_of(stage);
     draw_replies(view, &ring, pair.write, 1);

@@ -90,7 +90,7 @@ static void draw_workers(const struct flow *flow) {
             canvas_line(view->canvas, at.x, at.y, readers.x - 4, y, pen);
             canvas_circle(view->canvas, readers.x - 4, y, 4, pen_fill(flow->ink, 1));
         }
-        stage_draw_node(view, script->first + i, at, radius);
+        stage_draw_node(view, script->first + i, at, radius, true);
         if (step >= 2 * radius + 18) {
             const struct fact_node *node = &view->facts->nodes[script->first + i];
             struct phrase name = phrase_of("%s", node->name);
