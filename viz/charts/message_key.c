@@ -27,7 +27,7 @@ static int by_name(const void *a, const void *b) {
 
 /* Avoids the colours of outcomes, reads, writes and values. An unlisted type looks like the first type. */
 struct message_look message_look_of(const struct facts *facts, const char *type) {
-    static const enum ink inks[] = {INK_INDIGO, INK_TEAL, INK_OLIVE};
+    static const enum ink inks[] = {INK_FAINT, INK_OLIVE, INK_INDIGO, INK_TEAL};
     enum { INKS = sizeof inks / sizeof inks[0], ROUNDS = 3 };
     for (uint32_t i = 0; i < facts->message_count; i++) {
         const struct fact_message *message = &facts->messages[i];
@@ -80,7 +80,7 @@ struct message_look message_key_look(const struct message_key *key, const char *
             return key->types[t].look;
         }
     }
-    return (struct message_look){.ink = INK_FAINT};
+    return (struct message_look){.ink = INK_TEXT};
 }
 
 double message_dash(struct message_look look) {
@@ -149,7 +149,7 @@ void message_key_draw(struct canvas *canvas, const struct message_key *key, doub
     char text[96];
     for (uint32_t t = 0; t < key->type_count + (key->others > 0); t++) {
         entry_text(key, t, text, sizeof text);
-        struct message_look look = t < key->type_count ? key->types[t].look : (struct message_look){.ink = INK_FAINT};
+        struct message_look look = t < key->type_count ? key->types[t].look : (struct message_look){.ink = INK_TEXT};
         canvas_line(canvas, x, y, x + 16, y,
                     (struct pen){.ink = look.ink, .width = 1, .alpha = 1, .dash = message_dash(look)});
         message_dot(canvas, x + 8, y, 3.5, look);

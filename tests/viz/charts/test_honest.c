@@ -333,7 +333,7 @@ START_TEST(what_has_a_colour_has_its_name) {
         total += key.types[t].count;
     }
     ck_assert_uint_eq(total, count);
-    ck_assert_int_eq(message_key_look(&key, "three.is.long.too").ink, INK_FAINT); /* the rarest */
+    ck_assert_int_eq(message_key_look(&key, "three.is.long.too").ink, INK_TEXT); /* the rarest */
     struct message_transit later[] = {{.type = "two.back"}, {.type = "two"}}; /* another moment has the same colours */
     struct message_key other = message_key_of(&facts, later, 2);
     ck_assert_int_eq(message_key_look(&other, "two").ink, message_key_look(&key, "two").ink);
