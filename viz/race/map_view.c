@@ -546,7 +546,7 @@ void map_draw(struct canvas *canvas, const struct race *race, uint32_t side) {
     for (uint32_t place = 0; place < view.map->count; place++) {
         draw_name(&view, place);
     }
-    for (node_id node = 0; node < view.own->scenario->node_count; node++) {
+    for (node_id node = view.own->scenario->node_count; node-- > 0;) { /* a crown reaches over the next node */
         draw_node(&view, node);
     }
     draw_warning(&view);

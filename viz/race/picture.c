@@ -186,7 +186,7 @@ static void draw_rules(struct canvas *canvas, const struct race *race) {
 static void draw_foot(struct canvas *canvas, const struct race *race) {
     static const char *const hints[] = {"Click a user to send a request  ·  draw a line between regions to cut the "
                                         "network  ·  click a node to crash it  ·  "
-                                        "click a round trip to change it  ·  click the map to add a region",
+                                        "click a round trip to change it  ·  click the timeline to go back",
                                         "Click a user to send a request  ·  draw a line between regions to cut the "
                                         "network  ·  click a node to crash it",
                                         NULL};

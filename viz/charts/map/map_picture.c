@@ -299,7 +299,7 @@ static void draw_places(const struct sheet *sheet) {
                               .rect = user, .kind = TARGET_USER, .node = sheet->nodes[0], .at = sheet->regions[place]});
         }
     }
-    for (uint32_t i = 0; i < sheet->node_count; i++) {
+    for (uint32_t i = sheet->node_count; i-- > 0;) { /* a crown reaches over the next node */
         draw_node(sheet, sheet->nodes[i]);
     }
     for (uint32_t place = 0; place < sheet->map.count; place++) {

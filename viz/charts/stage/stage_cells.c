@@ -39,13 +39,28 @@ static void sort_cells(struct table *table) {
     }
 }
 
+static bool is_own_write(const struct stage *stage, const struct stage_item *cell) {
+    return cell != NULL && stage->script->wish.is_own_key && cell->written != 0 && cell->key == stage->key;
+}
+
+/* The number in the user's write is a value, unlike those beside it. So its column says what it is. */
+static struct phrase column_name(const struct table *table, uint32_t column) {
+    const struct stage *stage = table->view->stage;
+    for (uint32_t row = 0; row < stage->script->node_count; row++) {
+        if (is_own_write(stage, table->cells[row][column])) {
+            return phrase_of("yours");
+        }
+    }
+    return phrase_of("%" PRIu64, stage->columns[column]);
+}
+
 static void draw_indices(const struct table *table) {
     const struct stage *stage = table->view->stage;
     struct stage_label label = {.anchor = ANCHOR_MIDDLE, .style = TYPE_AXIS, .ink = INK_FAINT};
     double free_from = -INFINITY; /* in narrow columns, only some indices are written */
     for (uint32_t c = 0; c < STAGE_COLUMNS; c++) {
         label.at = (struct point){column_x(table, c) + table->width / 2, table->top - INDICES / 2.0};
-        const struct phrase index = phrase_of("%" PRIu64, stage->columns[c]);
+        const struct phrase index = column_name(table, c);
         const double half = canvas_measure(table->view->canvas, TYPE_AXIS, index.text) / 2;
         if (label.at.x - half >= free_from) {
             stage_draw_label(table->view->canvas, table->area, label, index.text);
@@ -106,7 +121,7 @@ static void draw_own_cell(struct canvas *canvas, struct rect box, const struct s
 static void draw_cell(const struct table *table, const struct stage_item *cell, struct rect box) {
     struct canvas *canvas = table->view->canvas;
     const struct stage *stage = table->view->stage;
-    if (stage->script->wish.is_own_key && cell->written != 0 && cell->key == stage->key) {
+    if (is_own_write(stage, cell)) {
         const struct stage_version version = stage_version_of(stage->script, cell->written, 1, stage->at);
         draw_own_cell(canvas, box, &version, cell->is_hollow);
         return;
