@@ -61,7 +61,7 @@ static struct panel *panel_new(const struct race *race, uint32_t side) {
         return NULL;
     }
     run_conclude(panel->run);
-    panel->facts = facts_of_run(panel->run);
+    panel->facts = facts_of_events(panel->run);
     world_shrink(panel->run->world);
     const uint32_t system = stage_main_system(panel->run);
     if (system != UINT32_MAX) {

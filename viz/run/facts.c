@@ -332,14 +332,21 @@ static void take_fan_out(struct facts *facts, const struct run *run) {
     }
 }
 
-struct facts *facts_of_run(struct run *run) {
+struct facts *facts_of_events(struct run *run) {
     struct facts *facts = facts_of_prepared(run);
     take_faults(facts, run);
     take_absences(facts, run);
     take_leaderships(facts, run);
-    take_backlog(facts, run);
     facts->operations = load_history(run->load)->operations;
     facts->operation_count = load_history(run->load)->count;
+    take_violation(facts, run);
+    story_tell(run, &facts->story);
+    return facts;
+}
+
+struct facts *facts_of_run(struct run *run) {
+    struct facts *facts = facts_of_events(run);
+    take_backlog(facts, run);
     facts_take_hanging(facts);
     take_inner_work(facts, run);
     if (run->scenario->design != NULL) {
@@ -348,7 +355,6 @@ struct facts *facts_of_run(struct run *run) {
     take_stale_reads(facts, run);
     facts_take_staleness(facts, metric_of_run, run);
     facts_take_consistency(facts, run->scenario, metric_of_run, run);
-    take_violation(facts, run);
     facts_take_pacelc(facts, run);
     facts->sides = fact_sides_of(run);
     facts->marks = request_marks_of_run(run, facts);
@@ -356,7 +362,6 @@ struct facts *facts_of_run(struct run *run) {
     take_fan_out(facts, run);
     take_budgets(facts, run);
     facts->log = outside_log(run->cluster);
-    story_tell(run, &facts->story);
     return facts;
 }
 
