@@ -15,7 +15,6 @@ sources = [
   'findings/of_service.c',
   'findings/of_systems.c',
   'findings/of_verdicts.c',
-  'findings/slow_regions.c',
   'load/backlog.c',
   'load/later_work.c',
   'load/load_dial.c',

@@ -111,6 +111,9 @@ struct scenario {
     bool is_changed;         /* `sets` made the scenario differ from what its author wrote */
     struct scenario_origin origin;
     const struct scenario *parent; /* whose data it shares (derive.h); NULL: it has its own */
+    /* If it was derived without the expectations of its design: the scenario with those, which outlives it. Its limits
+     * on latency then still describe normal operation, although no run is judged by them. Otherwise NULL. */
+    const struct scenario *goals_from;
 
     struct graph_config graph;
     struct network_config network;

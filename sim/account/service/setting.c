@@ -395,10 +395,11 @@ static void add_latency_goal(struct latency_goals *goals, const struct scenario 
 }
 
 struct latency_goals latency_goals_of(const struct scenario *scenario) {
+    const struct scenario *owner = scenario->goals_from != NULL ? scenario->goals_from : scenario;
     struct latency_goals goals = {{0}, {0}};
-    for (uint32_t i = 0; i < scenario->expectation_count; i++) {
-        if (goal_limits_latency(&scenario->expectations[i])) {
-            add_latency_goal(&goals, scenario, &scenario->expectations[i]);
+    for (uint32_t i = 0; i < owner->expectation_count; i++) {
+        if (goal_limits_latency(&owner->expectations[i])) {
+            add_latency_goal(&goals, owner, &owner->expectations[i]);
         }
     }
     return goals;

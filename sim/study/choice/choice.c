@@ -35,7 +35,7 @@ void choice_free(struct choice *choice) {
     free(choice);
 }
 
-void choice_add_limits(struct choice_row *row, const struct scenario *scenario) {
+static void add_goals(struct choice_row *row, const struct scenario *scenario) {
     const struct latency_goals goals = latency_goals_of(scenario);
     memcpy(row->goal_median_s, goals.median_s, sizeof row->goal_median_s);
     memcpy(row->goal_p99_s, goals.p99_s, sizeof row->goal_p99_s);
@@ -194,7 +194,7 @@ struct choice_row *choice_add_row(struct choice *choice, const char *name, const
         }
     }
     row->has_latency_goal = goals_limit_latency(scenario);
-    choice_add_limits(row, scenario);
+    add_goals(row, scenario);
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
         choice->is_closed = choice->is_closed || scenario->workloads[i].arrivals == ARRIVALS_CLOSED;
     }

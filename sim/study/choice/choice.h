@@ -113,7 +113,6 @@ void choice_free(struct choice *choice);
 
 /* Add all rows before the first run, because they decide the setting. */
 struct choice_row *choice_add_row(struct choice *choice, const char *name, const struct scenario *scenario);
-void choice_add_limits(struct choice_row *row, const struct scenario *scenario); /* from its goals for latency */
 void choice_add_run(struct choice_row *row, uint64_t seed, const struct run_figures *figures);
 /* Works out all rows from their runs so far, except those with seeds after `last_seed`. */
 void choice_pool(struct choice *choice, uint64_t last_seed);

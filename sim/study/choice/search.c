@@ -446,7 +446,6 @@ static void add_design(const struct design_search *search, const struct entry *e
     const uint32_t index = outcome->choice->row_count;
     const struct phrase name = phrase_of("%u. %s", index + 1, distinct_name(search, entry).text);
     struct choice_row *row = choice_add_row(outcome->choice, name.text, scenario);
-    choice_add_limits(row, search->problem->sample); /* a cut has no goals for latency */
     outcome->designs[index] = candidate;
     outcome->scores[index] = entry->score;
     row->setup = phrase_of("%s.", candidate_places(search->problem, candidate).text);

@@ -1,6 +1,5 @@
 #include "sim/study/choice/trials.h"
 
-#include "sim/account/findings/slow_regions.h"
 #include "sim/run/lack.h"
 #include "sim/scenario/regions.h"
 #include "sim/study/choice/home_candidates.h"
@@ -151,10 +150,6 @@ static double run_once(const struct search_problem *problem, struct scenario *sc
     const struct run_options options = {.is_one_of_many = true};
     struct run *run = with_label ? account_execute_compared(scenario, &options, &problem->setting, &figures->account)
                                  : run_execute(scenario, &options);
-    if (with_label && scenario->expectation_count < problem->sample->expectation_count) { /* a cut lacks the goals */
-        findings_add_slow_regions(&figures->account.findings, problem->sample, &problem->setting,
-                                  &figures->account.cells);
-    }
     const struct expectation *hollow = find_hollow_goal(problem, run);
     const bool misses_nothing = run->verdict == VERDICT_HOLDS || lack_of_run(run) != NULL; /* it has no goals */
     double miss = (misses_nothing ? 0 : miss_of(run)) + (hollow != NULL);
@@ -333,6 +328,9 @@ struct scenario *trial_shown_scenario(const struct search_problem *problem, cons
         return design;
     }
     struct scenario *cut = candidate_cut(problem, design, problem->cuts.items[0]);
+    assert(cut != NULL); /* a cut cannot make a valid design invalid */
+    cut->goals_from = problem->sample;
+    cut->allowed = problem->sample->allowed;
     scenario_free(design);
     return cut;
 }
