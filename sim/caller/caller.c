@@ -1,6 +1,7 @@
 #include "sim/caller/caller.h"
 
 #include "sim/base/hash.h"
+#include "sim/caller/down_nodes.h"
 #include "sim/machine/operation.h"
 
 #include <assert.h>
@@ -26,6 +27,7 @@ void caller_init(struct caller *caller, const struct cluster *cluster, const str
     uint64_t seed = world_seed(cluster_world(cluster));
     caller->policy = policy;
     caller->endpoint = endpoint;
+    caller->avoided_until = NULL;
     caller->oldest = caller->newest = caller->oldest_named = UINT32_MAX;
     caller->route_key = draw_key(seed, DRAW_ROUTE, name);
     caller->backoff_key = draw_key(seed, DRAW_BACKOFF, name);
@@ -316,6 +318,11 @@ static bool discredits(const struct calls *calls, const struct call *call) {
     return waited >= call->caller->route.fastest && !call_is_overtaken(call, call->sent + waited / 2);
 }
 
+static void note_unanswered(struct calls *calls, const struct call *call) {
+    route_unanswered(&call->caller->route, calls->arena, routed_key(calls, call), call->asked);
+    down_nodes_suspect(call->caller, calls->cluster, call->asked);
+}
+
 /* Gives up the attempts that have no reply yet. */
 static void abandon_attempts(struct calls *calls, uint32_t slot) {
     struct call *call = calls->pool[slot];
@@ -324,7 +331,7 @@ static void abandon_attempts(struct calls *calls, uint32_t slot) {
         call->may_be_done = true;
         note_failed(call, call->asked_before != NODE_NONE ? call->asked_before : call->asked);
         if (discredits(calls, call)) {
-            route_unanswered(&call->caller->route, calls->arena, routed_key(calls, call), call->asked);
+            note_unanswered(calls, call);
         }
         cancel_attempt(calls, call, slot, call->asked, call->number);
         cancel_attempt(calls, call, slot, call->asked_before, call->number - 1);
@@ -373,6 +380,20 @@ static sim_time draw_backoff(const struct calls *calls, struct caller *caller, u
     return retries->full_jitter ? draw_between(&draw, 0, wait) : wait;
 }
 
+/* The node for a retry or a hedge. It is marked as down only if all nodes are. */
+static node_id node_after(const struct calls *calls, struct caller *caller, node_id asked) {
+    down_nodes_reconnect(caller, calls->cluster);
+    if (down_nodes_has(caller, asked)) {
+        const node_id other = down_nodes_replace(caller, calls->cluster, asked);
+        return other != asked ? other : route_again(&caller->route, asked);
+    }
+    node_id next = route_again(&caller->route, asked);
+    for (uint32_t i = 1; i < caller->route.count && down_nodes_has(caller, next); i++) {
+        next = route_again(&caller->route, next);
+    }
+    return next;
+}
+
 /* Handles an attempt that failed without a result. */
 static void try_again(struct calls *calls, uint32_t slot) {
     struct call *call = calls->pool[slot];
@@ -386,9 +407,10 @@ static void try_again(struct calls *calls, uint32_t slot) {
     call->tries++;
     call->hops = 0;
     call->state = CALL_WAITING;
-    const bool may_be_lost = caller->policy->retries.nearest_again && call->reason == REASON_TIMEOUT;
+    const bool may_be_lost =
+        caller->policy->retries.nearest_again && call->reason == REASON_TIMEOUT && !down_nodes_has(caller, call->asked);
     if (!may_be_lost || !route_forgives_nearest(&caller->route, call->asked)) {
-        call->asked = route_again(&caller->route, call->asked);
+        call->asked = node_after(calls, caller, call->asked);
     }
     timer_arm(calls->world, &call->attempt, world_now(calls->world) + wait);
 }
@@ -401,7 +423,7 @@ static void hedge(struct calls *calls, uint32_t slot) {
     if (call->caller->route.count > 1 && limits_take_retry(call->caller->limits, policy)) {
         call->may_be_done = true;
         call->asked_before = call->asked;
-        call->asked = route_again(&call->caller->route, call->asked);
+        call->asked = node_after(calls, call->caller, call->asked);
         send_attempt(calls, slot);
     } else if (policy->retries.timeout != SIM_NEVER && policy->retries.timeout > policy->hedge) {
         timer_arm(calls->world, &call->attempt, world_now(calls->world) + policy->retries.timeout - policy->hedge);
@@ -525,7 +547,7 @@ void call_answered(struct calls *calls, node_id endpoint, const struct reply *re
         /* A failure may mean that another node now serves the key. */
         bool is_by_key = call->caller->route.kind == ROUTE_KEY;
         if (reply->is_disconnected || (is_by_key && reply->status == REPLY_FAIL)) {
-            route_unanswered(&call->caller->route, calls->arena, routed_key(calls, call), call->asked);
+            note_unanswered(calls, call);
         }
         try_again(calls, slot);
     }
@@ -556,6 +578,10 @@ void call_begin(struct calls *calls, uint32_t slot, sim_time deadline, node_id f
         route_return_to_library(&caller->route, calls->cluster);
         call->asked = route_first(&caller->route, routed_key(calls, call), world_key(calls->world, caller->route_key),
                                   caller->route_draws++);
+        down_nodes_reconnect(caller, calls->cluster);
+        if (down_nodes_has(caller, call->asked)) {
+            call->asked = down_nodes_replace(caller, calls->cluster, call->asked);
+        }
     }
     link_call(calls, slot);
     limits_note_call(caller->limits, caller->policy);

@@ -39,6 +39,9 @@ struct caller {
     uint64_t route_key, backoff_key, route_draws, backoffs;
     uint64_t token;          /* the greatest token in any reply; the next requests carry it */
     uint32_t oldest, newest; /* first and last open call, by slot; UINT32_MAX: none */
+    /* By node of the route: when to connect to it again; 0: it is not marked as down. NULL: none has been so far. */
+    sim_time *avoided_until;
+    uint32_t replacements; /* requests that went to another node in place of a marked one */
 };
 
 void caller_init(struct caller *caller, const struct cluster *cluster, const struct call_policy *policy,

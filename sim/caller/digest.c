@@ -25,6 +25,9 @@ uint64_t caller_digest(const struct calls *calls, const struct caller *caller) {
     if (caller->route.count / 2 > 1) { /* otherwise, it never skips a node */
         hash = hash_add(hash_add(hash, caller->route.silent), caller->route.skipped);
     }
+    for (uint32_t i = 0; caller->avoided_until != NULL && i < caller->route.count; i++) {
+        hash = caller->avoided_until[i] != 0 ? hash_add(hash, i) : hash;
+    }
     for (uint32_t slot = caller->oldest; slot != UINT32_MAX; slot = calls_at(calls, slot)->next) {
         hash = hash_add(hash, call_digest(calls_at(calls, slot)));
     }

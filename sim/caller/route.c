@@ -162,8 +162,7 @@ void route_unanswered(struct route *route, struct arena *arena, uint64_t key, no
 }
 
 void route_note_success(struct route *route, struct arena *arena, node_id by, bool changes, sim_time now) {
-    bool learns = route->kind == ROUTE_LEADER || route->kind == ROUTE_KEY;
-    if (!learns || by < route->first || by >= route->first + route->count) {
+    if (!route_learns(route->kind) || by < route->first || by >= route->first + route->count) {
         return;
     }
     if (route->successes == NULL) {

@@ -24,6 +24,11 @@ struct route {
     } * successes; /* successes by node, recorded while several calls are open; NULL: none so far */
 };
 
+/* Whether replies tell such a route where to go. It then leaves a silent node by itself. */
+static inline bool route_learns(enum route_kind kind) {
+    return kind == ROUTE_LEADER || kind == ROUTE_KEY;
+}
+
 /* A route from `endpoint` to a system. `index` is the caller's number. Initially the route prefers the node with that
  * number, modulo the number of nodes. */
 void route_init(struct route *route, const struct cluster *cluster, enum route_kind kind, uint32_t system,

@@ -161,8 +161,8 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
                       .sentence = "{subject} take {value} times as long as usual {when}",
                       .meaning = "During a fault, the median latency of some region is at least five times its normal "
                                  "value, and at least 50 ms above it.",
-                      .advice = "Clients may wait for a timeout before they try another node. With \"route\": "
-                                "\"sticky\", they stay with the node that answers. The new leader may also be far "
+                      .advice = "Clients may wait for a timeout before they try another node. With \"avoid_down\", "
+                                "they remember that a node is down. The new leader may also be far "
                                 "away. `spacelike run --critical-path` shows what requests wait for."},
     [FINDING_REQUESTS_HANG] = {.name = "requests-hang",
                                .expected_by = FAILING,

@@ -83,6 +83,7 @@ struct named_designs {
     /* What was filled in for a fair comparison, in words: for this design, and for all of them. "": nothing. */
     const char *own_defaults, *shared_defaults;
     const char *decisive_defaults; /* the model's defaults that decide what clients see, in words; "": none */
+    bool is_placed;                /* the regions of the nodes were filled in */
     sim_time settled; /* the warm-up that was filled in, or would have been without an early fault; 0: none was */
 };
 

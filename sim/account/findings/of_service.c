@@ -194,8 +194,8 @@ static void add_failures(const struct view *view, struct findings *findings) {
 /* Clients that always begin with their nearest node do not learn that it is out. */
 static struct phrase timeout_words(const struct scenario *scenario, double median_s) {
     const struct call_policy *policy = &scenario->workloads[0].policy;
-    if (scenario->workload_count > 1 || policy->route != ROUTE_NEAREST || policy->retries.attempts < 2 ||
-        median_s < (double)policy->retries.timeout / 1e9) {
+    if (scenario->workload_count > 1 || policy->route != ROUTE_NEAREST || policy->avoid_down > 0 ||
+        policy->retries.attempts < 2 || median_s < (double)policy->retries.timeout / 1e9) {
         return (struct phrase){""};
     }
     return phrase_of("that includes a timeout of %s. Each request tries the nearest node first, even if it is down",

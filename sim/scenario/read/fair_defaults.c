@@ -56,8 +56,9 @@ static uint32_t count_of(const cJSON *item) {
                : 0;
 }
 
-static struct fair_users read_users(const cJSON *root, const struct network_config *network) {
-    struct fair_users users = {.network = network};
+static struct fair_users read_users(const cJSON *root, const struct scenario *scenario) {
+    const struct network_config *network = &scenario->network;
+    struct fair_users users = {.network = network, .places_by_latency = scenario->version.places_by_latency};
     for (uint32_t region = 0; region < network->region_count; region++) {
         uint64_t clients = 0;
         for (const cJSON *load = designs_next_workload(root, NULL); load != NULL;
@@ -481,6 +482,19 @@ static bool asks_nearest(const struct facts *facts, const cJSON *workload) {
     return traits_have(&facts->traits, TRAIT_READS_NEARBY) || (!model->has_leader && !model->is_spread);
 }
 
+/* Whether the clients' route is "leader" or "key", which leave a silent node by themselves. */
+static bool follows_replies(const struct facts *facts, const cJSON *workload, bool has_regions) {
+    const struct model *model = facts->traits.model;
+    const char *route = cJSON_GetStringValue(json_get(workload, "route"));
+    if (route != NULL) {
+        return text_has_word("leader key", route);
+    }
+    if (json_get(facts->system, "homes") != NULL || (has_regions && asks_nearest(facts, workload))) {
+        return false;
+    }
+    return model->has_leader || model->is_spread;
+}
+
 /* A client library with a timeout of its own repeats requests by itself, and knows which ones it has sent. A client
  * that gave up sooner would send them again through another one. */
 static bool read_delivery_timeout(const struct facts *facts, sim_time *timeout) {
@@ -505,6 +519,11 @@ static cJSON *decide_clients(const struct facts *facts, const cJSON *workload, s
     if (traits_have(&facts->traits, TRAIT_READS_NEARBY) && has_regions && json_get(workload, "route") == NULL) {
         cJSON_AddStringToObject(added, "route", "nearest");
         text_add(next_clause(own), "clients ask the nearest node");
+    }
+    const sim_time avoid_down = facts->version->avoid_down;
+    if (avoid_down > 0 && json_get(workload, "avoid_down") == NULL && !follows_replies(facts, workload, has_regions)) {
+        cJSON_AddItemToObject(added, "avoid_down", time_value(avoid_down));
+        say_time(own, "clients avoid a node that is down, and check it every", avoid_down);
     }
     sim_time deadline = ATTEMPTS * facts->timeout < SIM_SECOND ? SIM_SECOND : ATTEMPTS * facts->timeout;
     const bool has_library = read_delivery_timeout(facts, &deadline);
@@ -631,6 +650,7 @@ static void write_plan(struct reader *reader, cJSON *system, struct plan *plan) 
         designs_add(root, "warmup", time_value(plan->warmup));
         scenario->warmup = plan->warmup;
     }
+    scenario->designs.is_placed = json_get(plan->system, "placement") != NULL;
     scenario->designs.settled = plan->settled;
     scenario->designs.own_defaults = keep_words(reader, &plan->own);
     scenario->designs.shared_defaults = keep_words(reader, &plan->shared);
@@ -734,7 +754,7 @@ static bool has_system_that(const struct reader *reader, bool (*test)(const stru
 static struct facts read_facts(const struct reader *reader, const char *name, cJSON *system) {
     const struct scenario *scenario = reader->scenario;
     const cJSON *root = reader->source->tree;
-    const struct fair_users users = read_users(root, &scenario->network);
+    const struct fair_users users = read_users(root, scenario);
     choose_product_row(reader, system, &users);
     cJSON *whole = cJSON_Duplicate(system, true);
     like_write_out(whole);

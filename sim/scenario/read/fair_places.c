@@ -1,6 +1,7 @@
 #include "sim/scenario/read/fair_places.h"
 
 #include <assert.h>
+#include <math.h>
 #include <string.h>
 
 enum { LEAST_COPIES = 3 };
@@ -119,10 +120,60 @@ static uint32_t find_tie_breaker(const struct fair_users *users, uint32_t near) 
     return best;
 }
 
+/* Summed over the clients: a request that the nearest node answers alone, and one that needs a majority. */
+static double cost_of_places(const struct fair_users *users, const struct fair_places *places) {
+    double to_majority[FAIR_MOST_PLACES + 1], sum = 0;
+    for (uint32_t i = 0; i < places->count; i++) {
+        to_majority[i] = majority_round_trip(users->network, places, places->count, places->regions[i]);
+    }
+    for (uint32_t home = 0; home < users->home_count; home++) {
+        double alone = (double)INFINITY, agreed = (double)INFINITY;
+        for (uint32_t i = 0; i < places->count; i++) {
+            const double trip = round_trip(users->network, users->homes[home], places->regions[i]);
+            alone = fmin(alone, trip);
+            agreed = fmin(agreed, trip + to_majority[i]);
+        }
+        sum += (double)users->clients[home] * (alone + agreed);
+    }
+    return sum;
+}
+
+static bool has_place(const struct fair_places *places, uint32_t region) {
+    for (uint32_t i = 0; i < places->count; i++) {
+        if (places->regions[i] == region) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Moves the one node to a region with clients that lowers the cost most. False: no such move lowers it. */
+static bool move_a_node(const struct fair_users *users, struct fair_places *places) {
+    const struct fair_places before = *places;
+    double least = cost_of_places(users, &before);
+    bool has_moved = false;
+    for (uint32_t home = 0; home < users->home_count; home++) {
+        for (uint32_t i = 0; i < before.count && !has_place(&before, users->homes[home]); i++) {
+            struct fair_places tried = before;
+            tried.regions[i] = users->homes[home];
+            const double cost = cost_of_places(users, &tried);
+            if (cost < least) {
+                least = cost;
+                *places = tried;
+                has_moved = true;
+            }
+        }
+    }
+    return has_moved;
+}
+
 struct fair_places fair_place_nodes(const struct fair_users *users, uint32_t nodes, bool breaks_ties) {
     assert(users->home_count > 0 && nodes > 0);
     struct fair_places places = {.count = users->home_count < nodes ? users->home_count : nodes};
     memcpy(places.regions, users->homes, places.count * sizeof *places.regions);
+    for (bool may_move = users->places_by_latency && nodes < users->home_count; may_move;) {
+        may_move = move_a_node(users, &places);
+    }
     places = fair_rank_leaders(users, &places, places.count, 0);
     const uint32_t tie_breaker = find_tie_breaker(users, places.regions[0]);
     if (breaks_ties && places.count % 2 == 0 && places.count < nodes && tie_breaker != CONFIG_NO_REGION) {

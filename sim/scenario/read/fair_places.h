@@ -12,6 +12,9 @@ struct fair_users {
     uint32_t homes[FAIR_MOST_PLACES]; /* the regions with clients, the one with the most first */
     uint64_t clients[FAIR_MOST_PLACES];
     uint32_t home_count;
+    /* If there are fewer nodes than homes, the first homes get them. With this, nodes then move to other homes for as
+     * long as that lowers the clients' mean latency. */
+    bool places_by_latency;
 };
 
 /* Regions of nodes, in the order of the nodes. If there are more nodes, the list starts again. */

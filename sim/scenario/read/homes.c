@@ -239,6 +239,9 @@ static cJSON *make_use(const struct expansion *it, const char *group) {
     /* If all replicas are far away, the nearest one saves nothing, and its redirect costs a second long trip. */
     if (has_learners(it) || (reads_nearby(it) && it->survival == SURVIVES_REGION)) {
         cJSON_AddStringToObject(use, "route", "nearest");
+        if (json_get(load, "avoid_down") != NULL) {
+            cJSON_AddItemToObject(use, "avoid_down", cJSON_Duplicate(json_get(load, "avoid_down"), true));
+        }
     } else {
         cJSON_DeleteItemFromObjectCaseSensitive(cJSON_GetObjectItemCaseSensitive(use, "retries"), "nearest_again");
     }

@@ -1,4 +1,5 @@
 /* How a caller calls a system: the settings that workloads share with systems that depend on other systems. */
+#include "sim/caller/route.h"
 #include "sim/scenario/read/reader.h"
 #include "sim/scenario/read/warnings.h"
 
@@ -129,6 +130,15 @@ static const struct field policy_fields[] = {
      .high = -1,
      .meaning = "Hedging: if the first node has not replied after this time, a second node gets the request too; the "
                 "first successful reply counts"},
+    {.name = "avoid_down",
+     .type = FIELD_DURATION,
+     .offset = offsetof(struct call_policy, avoid_down),
+     .low = 0,
+     .high = -1,
+     .preset = "\"0s\"",
+     .meaning = "If a node does not reply because it is down, paused or cut off from the caller, the caller uses the "
+                "other nodes. At this interval it checks whether the node is back, which delays no request. 0 means "
+                "that no node is avoided. The routes leader and key leave such a node by themselves"},
     {.name = "breaker",
      .type = FIELD_OBJECT,
      .object = &breaker_type,
@@ -201,5 +211,10 @@ void read_route(struct reader *reader, const cJSON *item, uint32_t target, bool 
     const cJSON *again = json_get(json_get(item, "retries"), "nearest_again");
     if (cJSON_IsTrue(again) && policy->route != ROUTE_NEAREST) {
         warn_of_no_effect(reader, again, "\"nearest_again\" has no effect, because the route is not \"nearest\"");
+    }
+    if (policy->avoid_down > 0 && route_learns(policy->route)) {
+        warn_of_no_effect(reader, json_get(item, "avoid_down"),
+                          "\"avoid_down\" has no effect, because the routes \"leader\" and \"key\" leave a silent node "
+                          "by themselves");
     }
 }

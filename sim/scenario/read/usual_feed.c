@@ -109,10 +109,11 @@ static const char *add_replicated_store(cJSON *systems, const cJSON *feed, const
     return store != NULL ? store->string : NULL;
 }
 
-static cJSON *nearest_node_of(const char *system) {
+static cJSON *nearest_node_of(const char *system, const struct scenario_version *version) {
     cJSON *use = cJSON_CreateObject();
     cJSON_AddStringToObject(use, "system", system);
     cJSON_AddStringToObject(use, "route", "nearest");
+    json_set_time(use, "avoid_down", version->avoid_down);
     return use;
 }
 
@@ -149,7 +150,8 @@ static void complete_feed(cJSON *root, cJSON *systems, cJSON *feed, const struct
     const char *queue = add_system(systems, feed, "queue", usual_queue);
     cJSON *uses = fill(feed, "uses", cJSON_CreateObject(), 0), *workload;
     for (size_t i = 0; i < STORES; i++) {
-        fill(uses, stores[i], replicated != NULL ? nearest_node_of(store) : cJSON_CreateString(store), 0);
+        fill(uses, stores[i],
+             replicated != NULL ? nearest_node_of(store, &scenario->version) : cJSON_CreateString(store), 0);
     }
     fill(uses, "queue", cJSON_CreateString(queue), 0);
     const bool is_alone = cJSON_GetArraySize(systems) == 3; /* with its store and its queue */
