@@ -11,6 +11,7 @@
 #include "viz/choice/choice_picture.h"
 
 #include <math.h>
+#include <string.h>
 
 enum { USUAL_WIDTH = 1600 };
 
@@ -76,6 +77,26 @@ static void print_paragraph(const char *text) {
     }
 }
 
+/* Designs with the same places share a line. A feed's own nodes are not among those of its row. */
+static void print_places(const struct choice *choice) {
+    uint64_t told = 0;
+    for (uint32_t i = 0; i < choice->row_count; i++) {
+        const struct choice_row *row = &choice->rows[i];
+        const struct phrase places = choice_node_places(choice, row);
+        if ((told >> i & 1) != 0 || places.text[0] == '\0' || row->data_places.text[0] != '\0') {
+            continue;
+        }
+        uint64_t same = 0;
+        for (uint32_t other = i; other < choice->row_count; other++) {
+            same |= (uint64_t)(memcmp(choice->rows[other].nodes, row->nodes, sizeof row->nodes) == 0) << other;
+        }
+        told |= same;
+        const bool is_of_all = (uint32_t)__builtin_popcountll(same) == choice->row_count;
+        const struct phrase whose = phrase_of(" of %s", best_numbers(choice, same).text);
+        report_wrapped(stdout, phrase_of("Nodes%s: %s", is_of_all ? "" : whose.text, places.text).text, 0, 2);
+    }
+}
+
 void choice_print(const struct choice *choice, bool is_verbose) {
     print_paragraph(choice->finding.text);
     print_paragraph(choice->remark.text);
@@ -86,10 +107,14 @@ void choice_print(const struct choice *choice, bool is_verbose) {
     if (report_has_service(choice)) {
         print_paragraph(choice_conditions(choice).text);
     }
+    const bool has_details = is_verbose || choice->rows[0].setup.text[0] != '\0'; /* a search always has them */
+    if (report_has_service(choice) && !has_details) {
+        print_places(choice);
+    }
     for (uint32_t period = 0; period < choice->period_count && report_has_service(choice); period++) {
         report_period(choice, period, stdout);
     }
-    if (is_verbose || choice->rows[0].setup.text[0] != '\0') { /* a search must say where it has put the nodes */
+    if (has_details) {
         print_details(choice);
     }
     if (is_verbose) {
@@ -111,9 +136,22 @@ uint32_t choice_print_findings(const struct choice *choice) {
     return warnings;
 }
 
+/* A finding can rule out a design whose checks hold. That leaves the verdict and the exit status alone. */
+static struct phrase ruled_out_words(const struct choice *choice) {
+    const uint32_t count = (uint32_t)__builtin_popcountll(best_ruled_out(choice));
+    if (count == 0) {
+        return (struct phrase){""};
+    }
+    if (count == choice->row_count) {
+        return phrase_of(", but %s design is ruled out", count == 1 ? "the" : "every");
+    }
+    return phrase_of(", but %u design%s ruled out", count, count == 1 ? " is" : "s are");
+}
+
 void choice_print_verdict(const struct choice *choice, enum exit_status status, uint32_t warnings) {
     const uint32_t seeds = choice->row_count > 0 ? choice->rows[0].runs : 0;
-    const struct phrase rest = phrase_of(" · %u design%s · %u seed%s", choice->row_count,
+    const struct phrase but = status == EXIT_HELD ? ruled_out_words(choice) : (struct phrase){""};
+    const struct phrase rest = phrase_of("%s · %u design%s · %u seed%s", but.text, choice->row_count,
                                          choice->row_count == 1 ? "" : "s", seeds, seeds == 1 ? "" : "s");
     report_last_line(verdict_of_exit(status), warnings, choice->row_count > 0 ? rest.text : "", stdout);
 }

@@ -420,8 +420,7 @@ uint32_t choice_leader_place(const struct choice *choice, const struct choice_ro
     return best;
 }
 
-struct phrase choice_nodes(const struct choice *choice, const struct choice_row *row) {
-    const uint32_t leader = choice_leader_place(choice, row);
+static struct phrase list_nodes(const struct choice *choice, const struct choice_row *row, uint32_t leader) {
     struct phrase list = {""};
     for (uint32_t place = 0; place < choice->place_count; place++) {
         if (row->nodes[place] > 0) {
@@ -431,4 +430,12 @@ struct phrase choice_nodes(const struct choice *choice, const struct choice_row 
         }
     }
     return list;
+}
+
+struct phrase choice_nodes(const struct choice *choice, const struct choice_row *row) {
+    return list_nodes(choice, row, choice_leader_place(choice, row));
+}
+
+struct phrase choice_node_places(const struct choice *choice, const struct choice_row *row) {
+    return list_nodes(choice, row, choice->place_count);
 }

@@ -56,6 +56,7 @@ struct remarks choice_details(const struct choice *choice, const struct choice_r
 struct remarks choice_notes(const struct choice *choice, const struct choice_row *row); /* also fan-out and notes */
 void remarks_join(const struct remarks *remarks, struct text *out); /* as sentences, after what `out` has */
 struct phrase choice_nodes(const struct choice *choice, const struct choice_row *row); /* "Virginia (leader), Tokyo" */
-uint32_t choice_leader_place(const struct choice *choice, const struct choice_row *row); /* `place_count`: none */
+struct phrase choice_node_places(const struct choice *choice, const struct choice_row *row); /* without the leader */
+uint32_t choice_leader_place(const struct choice *choice, const struct choice_row *row);     /* `place_count`: none */
 
 #endif
