@@ -1,7 +1,7 @@
 #include "sim/caller/down_nodes.h"
 
 #include <assert.h>
-#include <math.h>
+#include <float.h>
 
 static bool can_connect(const struct caller *caller, const struct cluster *cluster, node_id node) {
     return cluster_is_up(cluster, node) && !cluster_is_paused(cluster, node) &&
@@ -25,7 +25,12 @@ void down_nodes_suspect(struct caller *caller, const struct cluster *cluster, no
     if (caller->avoided_until == NULL) {
         caller->avoided_until = arena_alloc(world_state(world), route->count * sizeof *caller->avoided_until);
     }
-    caller->avoided_until[node - route->first] = world_now(world) + caller->policy->avoid_down;
+    /* Otherwise a request could spend all its attempts on the nodes of one lost region. */
+    for (uint32_t i = 0; i < route->count; i++) {
+        if (caller->avoided_until[i] == 0 && !can_connect(caller, cluster, route->first + i)) {
+            caller->avoided_until[i] = world_now(world) + caller->policy->avoid_down;
+        }
+    }
 }
 
 void down_nodes_reconnect(struct caller *caller, const struct cluster *cluster) {
@@ -41,7 +46,7 @@ void down_nodes_reconnect(struct caller *caller, const struct cluster *cluster) 
 /* Only the route "nearest" prefers one node to another. */
 static double cost_of(const struct caller *caller, const struct cluster *cluster, node_id node) {
     if (down_nodes_has(caller, node)) {
-        return (double)INFINITY;
+        return DBL_MAX;
     }
     return caller->route.kind == ROUTE_NEAREST ? cluster_mean_latency(cluster, caller->endpoint, node) : 0;
 }
@@ -49,14 +54,17 @@ static double cost_of(const struct caller *caller, const struct cluster *cluster
 node_id down_nodes_replace(struct caller *caller, const struct cluster *cluster, node_id marked) {
     const struct route *route = &caller->route;
     assert(down_nodes_has(caller, marked));
-    double least = (double)INFINITY;
+    double least = DBL_MAX;
     uint32_t ties = 0;
     for (node_id node = route->first; node < route->first + route->count; node++) {
         const double cost = cost_of(caller, cluster, node);
-        ties = cost < least ? 1 : ties + (cost <= least);
-        least = fmin(least, cost);
+        if (cost < least) {
+            least = cost;
+            ties = 0;
+        }
+        ties += cost <= least;
     }
-    if (isinf(least)) {
+    if (least == DBL_MAX) {
         return marked;
     }
     /* Equal nodes share the load: by caller if a caller keeps to one node, and otherwise by request. */

@@ -1,5 +1,6 @@
-/* The nodes that a caller has marked as down, as database drivers do (`avoid_down` of its policy). A node is marked if
- * it gives no reply and the caller cannot connect to it. A node that is only slow, or cut off from its peers, is not.
+/* The nodes that a caller has marked as down, as database drivers do (`avoid_down` of its policy). If a node gives no
+ * reply and the caller cannot connect to it, the caller tries all nodes, and marks those to which it cannot connect. A
+ * node that is only slow, or cut off from its peers, is not marked.
  *
  * Drivers connect in the background, so no request waits for that. Here it takes no messages and no time either: it
  * succeeds if the node's process runs, and no partition lies between the two. */
