@@ -613,8 +613,10 @@ static void print_verbose(struct run *run, const struct report_style *style, FIL
     if (own[0] != '\0' || shared[0] != '\0') {
         report_heading(style, to, "Defaults");
         fprintf(to, "  ");
-        report_wrapped(to, phrase_of("%s%s%s", own, own[0] != '\0' && shared[0] != '\0' ? "; " : "", shared).text, 2,
-                       2);
+        struct text all = {0}; /* too long for a phrase */
+        text_add(&all, "%s%s%s", own, own[0] != '\0' && shared[0] != '\0' ? "; " : "", shared);
+        report_wrapped(to, all.bytes, 2, 2);
+        text_free(&all);
     }
 }
 

@@ -523,7 +523,7 @@ static cJSON *decide_clients(const struct facts *facts, const cJSON *workload, s
     const sim_time avoid_down = facts->version->avoid_down;
     if (avoid_down > 0 && json_get(workload, "avoid_down") == NULL && !follows_replies(facts, workload, has_regions)) {
         cJSON_AddItemToObject(added, "avoid_down", time_value(avoid_down));
-        say_time(own, "clients avoid a node that is down, and check it every", avoid_down);
+        say_time(own, "clients avoid down nodes, checked every", avoid_down);
     }
     sim_time deadline = ATTEMPTS * facts->timeout < SIM_SECOND ? SIM_SECOND : ATTEMPTS * facts->timeout;
     const bool has_library = read_delivery_timeout(facts, &deadline);
