@@ -83,6 +83,7 @@ struct named_designs {
     /* What was filled in for a fair comparison, in words: for this design, and for all of them. "": nothing. */
     const char *own_defaults, *shared_defaults;
     const char *decisive_defaults; /* the model's defaults that decide what clients see, in words; "": none */
+    bool is_placed;                /* the regions of the nodes were filled in */
     sim_time settled; /* the warm-up that was filled in, or would have been without an early fault; 0: none was */
 };
 
@@ -111,6 +112,9 @@ struct scenario {
     bool is_changed;         /* `sets` made the scenario differ from what its author wrote */
     struct scenario_origin origin;
     const struct scenario *parent; /* whose data it shares (derive.h); NULL: it has its own */
+    /* If it was derived without the expectations of its design: the scenario with those, which outlives it. Its limits
+     * on latency then still describe normal operation, although no run is judged by them. Otherwise NULL. */
+    const struct scenario *goals_from;
 
     struct graph_config graph;
     struct network_config network;
