@@ -579,6 +579,15 @@ const struct fault_occurrence *cluster_occurrence(const struct cluster *cluster,
     return &cluster->occurrences[index];
 }
 
+bool fault_hits_node(const struct fault_occurrence *occurrence, node_id node) {
+    for (uint32_t i = 0; i < occurrence->target_count; i++) {
+        if (occurrence->targets[i] == node) {
+            return true;
+        }
+    }
+    return false;
+}
+
 struct traffic cluster_traffic(const struct cluster *cluster) {
     struct traffic sum = {0};
     for (uint32_t i = 0; i < cluster->config->system_count; i++) {

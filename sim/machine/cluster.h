@@ -306,6 +306,7 @@ struct fault_occurrence {
 
 uint32_t cluster_occurrence_count(const struct cluster *cluster);
 const struct fault_occurrence *cluster_occurrence(const struct cluster *cluster, uint32_t index);
+bool fault_hits_node(const struct fault_occurrence *occurrence, node_id node);
 /* For an active occurrence of a partition, degrade or drop-messages: whether it acts on messages from `from` to
  * `to`. */
 bool cluster_occurrence_acts(const struct cluster *cluster, uint32_t index, node_id from, node_id to);

@@ -35,10 +35,8 @@ bool cluster_has_halted(const struct cluster *cluster, node_id node) {
 static bool had_full_disk(const struct cluster *cluster, const struct fault_config *faults, node_id node) {
     for (uint32_t i = 0; i < cluster_occurrence_count(cluster); i++) {
         const struct fault_occurrence *it = cluster_occurrence(cluster, i);
-        for (uint32_t k = 0; faults[it->fault].kind == FAULT_FULL_DISK && k < it->target_count; k++) {
-            if (it->targets[k] == node) {
-                return true;
-            }
+        if (faults[it->fault].kind == FAULT_FULL_DISK && fault_hits_node(it, node)) {
+            return true;
         }
     }
     return false;

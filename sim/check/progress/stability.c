@@ -23,15 +23,6 @@ static bool takes_nodes_away(const struct fault_config *fault) {
            !fault_harms(fault->kind, HARM_DISK);
 }
 
-static bool hits(const struct fault_occurrence *occurrence, node_id node) {
-    for (uint32_t i = 0; i < occurrence->target_count; i++) {
-        if (occurrence->targets[i] == node) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* True if faults affect at most a minority of the system's nodes, and nothing else. */
 static bool is_quiet(const struct cluster *cluster, const struct system_config *system, sim_time at) {
     uint32_t ill = 0;
@@ -45,7 +36,7 @@ static bool is_quiet(const struct cluster *cluster, const struct system_config *
         bool is_hit = false;
         for (uint32_t i = 0; i < cluster_occurrence_count(cluster) && !is_hit; i++) {
             const struct fault_occurrence *occurrence = cluster_occurrence(cluster, i);
-            is_hit = holds_at(occurrence, at) && hits(occurrence, node);
+            is_hit = holds_at(occurrence, at) && fault_hits_node(occurrence, node);
         }
         ill += is_hit;
     }
@@ -133,7 +124,8 @@ static sim_time renewal_time(const struct cluster *cluster, const struct system_
 static void judge_return(const struct cluster *cluster, const struct system_config *system,
                          const struct fault_occurrence *fault, const struct election *led, const struct election *next,
                          struct check_result *result) {
-    const bool has_led_throughout = led->at < fault->start && led->until >= fault->end && !hits(fault, led->leader);
+    const bool has_led_throughout =
+        led->at < fault->start && led->until >= fault->end && !fault_hits_node(fault, led->leader);
     if (!has_led_throughout || fault->target_count == 0 || fault->targets[0] - system->first_node >= system->nodes) {
         return;
     }

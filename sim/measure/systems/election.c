@@ -28,15 +28,6 @@ static uint32_t find_next(const struct tenure *tenures, uint32_t tenure_count, u
     return next;
 }
 
-static bool is_target(const struct fault_occurrence *occurrence, node_id node) {
-    for (uint32_t i = 0; i < occurrence->target_count; i++) {
-        if (occurrence->targets[i] == node) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* The start of the first fault that cut this leader off and was still active at `until`; SIM_NEVER if there was
  * none. */
 static sim_time cut_off_at(const struct evidence *evidence, const struct tenure *tenure, sim_time until) {
@@ -45,7 +36,7 @@ static sim_time cut_off_at(const struct evidence *evidence, const struct tenure 
         const struct fault_occurrence *it = &evidence->occurrences[i];
         enum fault_kind kind = evidence->config->faults[it->fault].kind;
         if (fault_harms(kind, HARM_PARTITION | HARM_PAUSE) && it->start >= tenure->seen.from && it->start <= until &&
-            it->end >= until && is_target(it, tenure->seen.leader)) {
+            it->end >= until && fault_hits_node(it, tenure->seen.leader)) {
             first = it->start < first ? it->start : first;
         }
     }

@@ -176,15 +176,6 @@ uint32_t fault_spared_messages(const struct fault_config *fault) {
     return spared;
 }
 
-bool fault_hits_node(const struct fault_occurrence *occurrence, node_id node) {
-    for (uint32_t i = 0; i < occurrence->target_count; i++) {
-        if (occurrence->targets[i] == node) {
-            return true;
-        }
-    }
-    return false;
-}
-
 bool fault_hits_system(const struct run *run, const struct fault_occurrence *occurrence, uint32_t system) {
     const struct system_config *config = &run->scenario->systems[system];
     for (uint32_t i = 0; i < occurrence->target_count; i++) {

@@ -14,7 +14,6 @@ struct phrase fault_state_words(const struct run *run, const struct fault_occurr
 /* At its end: "counter/1 is back" */
 struct phrase fault_end_words(const struct run *run, const struct fault_occurrence *occurrence);
 
-bool fault_hits_node(const struct fault_occurrence *occurrence, node_id node);
 bool fault_hits_system(const struct run *run, const struct fault_occurrence *occurrence, uint32_t system);
 bool fault_hits_leader(const struct run *run,
                        const struct fault_occurrence *occurrence); /* false while the run goes on */

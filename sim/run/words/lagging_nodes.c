@@ -8,8 +8,8 @@ static bool is_removed(const struct run *run, node_id node) {
     for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
         const struct fault_occurrence *occurrence = cluster_occurrence(run->cluster, i);
         const struct fault_description *kind = &fault_kinds[run->scenario->faults[occurrence->fault].kind];
-        for (uint32_t t = 0; kind->acts_on == FAULT_ON_MEMBERS && t < occurrence->target_count; t++) {
-            is_out = occurrence->targets[t] == node ? kind->request == ADMIN_MEMBER_REMOVE : is_out;
+        if (kind->acts_on == FAULT_ON_MEMBERS && fault_hits_node(occurrence, node)) {
+            is_out = kind->request == ADMIN_MEMBER_REMOVE;
         }
     }
     return is_out;

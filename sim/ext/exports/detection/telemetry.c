@@ -57,15 +57,6 @@ struct looking {
     struct telemetry_hint *head, *tail;
 };
 
-static bool is_hit(const struct fault_occurrence *incident, node_id node) {
-    for (uint32_t i = 0; i < incident->target_count; i++) {
-        if (incident->targets[i] == node) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* The longest span without children. */
 static const struct span *longest_of(const struct spans *spans) {
     const struct span *longest = &spans->items[0];
@@ -96,8 +87,8 @@ static void look_at_trace(void *context, const struct critical_path *path) {
                                       sampling_keeps(&head, looking->run, path->index) ? looking->head : NULL};
     struct spans spans = spans_of(looking->run, path);
     const struct span *longest = longest_of(&spans);
-    bool shows = longest->part != PART_COUNT &&
-                 (is_hit(looking->incident, longest->node) || is_hit(looking->incident, longest->peer));
+    bool shows = longest->part != PART_COUNT && (fault_hits_node(looking->incident, longest->node) ||
+                                                 fault_hits_node(looking->incident, longest->peer));
     for (size_t i = 0; shows && i < sizeof hints / sizeof hints[0]; i++) {
         if (hints[i] != NULL && hints[i]->at == SIM_NEVER) {
             hints[i]->at = spans.items[0].until;

@@ -310,10 +310,8 @@ static bool has_crashed_between(const struct run *run, node_id node, sim_time fr
     for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
         const struct fault_occurrence *it = cluster_occurrence(run->cluster, i);
         bool is_then = run->scenario->faults[it->fault].kind == FAULT_CRASH && it->start > from && it->start < until;
-        for (uint32_t t = 0; is_then && t < it->target_count; t++) {
-            if (it->targets[t] == node) {
-                return true;
-            }
+        if (is_then && fault_hits_node(it, node)) {
+            return true;
         }
     }
     return false;
