@@ -98,9 +98,10 @@ enum operation_kind {
     OP_RECEIVE,
     /* Confirms that messages have been processed. `value` refers to their parts, as they were received. Result: 0.
      * For a topic with `has_offsets`, no parts mean that the consumer closes. Result: 1 once it has committed its
-     * offsets and left its group; 0: ask again. */
+     * offsets and left its group; 0: ask again. The models queue and pubsub also take a part whose kind is changed to
+     * OP_HANDLE: the consumer still works on this message, so its visibility timeout begins again. */
     OP_ACKNOWLEDGE,
-    OP_HANDLE, /* only in histories: a consumer's own work on the message `value`. Models never receive it */
+    OP_HANDLE, /* in histories: a consumer's own work on the message `value`. No request has this kind */
     /* For feeds, in which users follow others and read their posts. Users are numbered from 1 (struct graph), and no
      * two posts have the same `value`. */
     OP_POST, /* user `key` posts `value`; result: the system's own number for the post, greater than those of earlier

@@ -3,6 +3,7 @@
 #include "models/feed/feed.h"
 
 #include <assert.h>
+#include <string.h>
 
 #define PATIENCE (2 * SIM_SECOND)     /* longest wait at an empty queue, and for a lost reply */
 #define PAUSE (100 * SIM_MILLISECOND) /* wait after a failure */
@@ -48,6 +49,47 @@ void feed_acknowledged(struct node *node, struct feed *feed) {
     feed_receive(node, feed);
 }
 
+static void extend_later(struct node *node) {
+    const sim_time every = feed_params(node)->extend_every;
+    if (every > 0) {
+        node_arm(node, FEED_TIMER_EXTEND, every);
+    }
+}
+
+/* With `together`, a post that has been pushed still waits for the others of its reply. Returns their number. */
+static uint32_t list_unacknowledged(const struct node *node, const struct feed *feed, struct operation_part *posts) {
+    uint32_t count = 0;
+    if (feed_params(node)->acknowledge == FEED_TOGETHER) {
+        const struct operation_part *received = node_parts(node, feed->received, &count);
+        assert(count >= feed->jobs);
+        memcpy(posts, received, count * sizeof *posts);
+        return count;
+    }
+    const struct feed_task *tasks = feed->tasks.entries;
+    for (uint32_t i = 0; i < feed->tasks.count; i++) {
+        if (tasks[i].job != NULL) {
+            posts[count++] = tasks[i].job->received;
+        }
+    }
+    return count;
+}
+
+/* No task waits for the reply. If the request is lost, the next one may still be in time. */
+void feed_extend(struct node *node, struct feed *feed) {
+    assert(feed->jobs > 0 && feed->jobs <= PARTS_MOST);
+    struct operation_part posts[PARTS_MOST];
+    const uint32_t count = list_unacknowledged(node, feed, posts);
+    for (uint32_t i = 0; i < count; i++) {
+        posts[i].kind = OP_HANDLE;
+    }
+    struct request request = {.kind = OP_ACKNOWLEDGE,
+                              .key = FEED_QUEUE,
+                              .value = node_parts_add(node, posts, count),
+                              .deadline = node_monotonic(node) + PATIENCE};
+    node_rpc(node, FEED_JOBS, &request, feed_tag(++feed->last_id));
+    extend_later(node);
+}
+
 /* A job that takes longer than the queue's timeout is delivered again while it is still in progress. */
 static struct feed_task *find_job(const struct feed *feed, int64_t post) {
     struct feed_task *tasks = feed->tasks.entries;
@@ -66,7 +108,9 @@ static void begin(struct node *node, struct feed *feed, const struct operation_p
         task = feed_task_add(node, feed, &nobody);
         task->job = node_alloc(node, sizeof *task->job);
         task->job->received = *received;
-        feed->jobs++;
+        if (feed->jobs++ == 0) {
+            extend_later(node);
+        }
         feed_measure(node, FEED_WAIT, node_wall(node) - feed_number_time(&feed->numbers, received->value));
         node_probe(node, PROBE_SETTLED, FEED_WAIT, (uint64_t)received->value, 0);
         feed_job_go_on(node, feed, task);
@@ -126,7 +170,9 @@ void feed_job_pushed(struct node *node, struct feed *feed, struct feed_task *tas
     node_probe(node, PROBE_SETTLED, FEED_DELIVERY, (uint64_t)received.value, 0);
     node_probe(node, PROBE_SETTLED, FEED_LAST, (uint64_t)received.value, 0);
     feed_task_end(node, feed, task, (struct reply){0});
-    feed->jobs--;
+    if (--feed->jobs == 0 && params->extend_every > 0) {
+        node_cancel(node, FEED_TIMER_EXTEND);
+    }
     /* Only a pushed post is acknowledged, so that the queue delivers it again if this node crashes first. */
     bool is_due = params->acknowledge == FEED_EACH || feed->jobs == 0;
     feed_bug_skip_acknowledgement(node, &is_due);

@@ -125,8 +125,11 @@ static void on_reply(struct node *node, void *state, const struct reply *reply) 
 }
 
 static void on_timer(struct node *node, void *state, uint32_t timer) {
-    (void)timer;
-    feed_work_again(node, state);
+    if (timer == FEED_TIMER_EXTEND) {
+        feed_extend(node, state);
+    } else {
+        feed_work_again(node, state);
+    }
 }
 
 static void inspect(const void *state, struct inspector *to) {
@@ -144,7 +147,7 @@ static void inspect(const void *state, struct inspector *to) {
 /* ---- Description ---- */
 
 static const struct message_type messages[] = {{NULL, NULL}};
-static const char *const timers[] = {"again", NULL};
+static const char *const timers[] = {"again", "extend", NULL};
 static const char *const no_names[] = {NULL};
 static const char *const promises[] = {"cap", "backfill", "acknowledge", "follow_limit", NULL};
 
@@ -224,6 +227,7 @@ const struct model feed_model = {
     .stories = stories,
     .operations = 1u << OP_POST | 1u << OP_LOAD | 1u << OP_FOLLOW | 1u << OP_UNFOLLOW | 1u << OP_RETRACT,
     .check_params = feed_check_params,
+    .check_use = feed_check_use,
     .claim_stands = feed_claim_stands,
     .promises = promises,
     .companions = companions,

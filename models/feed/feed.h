@@ -38,7 +38,7 @@ struct feed_params {
     int32_t fanout;      /* enum feed_fanout */
     int32_t acknowledge; /* enum feed_acknowledge */
     int64_t threshold, cap, batch, window, workers, backfill, follow_limit;
-    sim_time fresh;
+    sim_time fresh, extend_every;
     int32_t bug; /* enum feed_bug */
 };
 
@@ -46,7 +46,7 @@ enum feed_use { FEED_TIMELINES, FEED_POSTS, FEED_FOLLOWS, FEED_JOBS, FEED_CACHE,
 enum feed_list { FEED_LIST_TIMELINE, FEED_LIST_POSTS, FEED_LIST_FOLLOWEES, FEED_LIST_FOLLOWERS, FEED_LIST_PAGE };
 enum { FEED_QUEUE = POSTS_QUEUE };
 enum { FEED_RETRACTED = -1 };
-enum { FEED_TIMER_AGAIN };
+enum { FEED_TIMER_AGAIN, FEED_TIMER_EXTEND };
 enum { FEED_DELIVERY, FEED_LAST, FEED_WAIT, FEED_WRITES, FEED_READS, FEED_HITS, FEED_WORK };
 
 /* ---- Numbers and keys (post_id.c) ---- */
@@ -201,6 +201,7 @@ void feed_receive(struct node *node, struct feed *feed); /* asks the queue for j
 void feed_received(struct node *node, struct feed *feed, const struct reply *reply);
 void feed_acknowledge(struct node *node, struct feed *feed, int64_t received);
 void feed_acknowledged(struct node *node, struct feed *feed);
+void feed_extend(struct node *node, struct feed *feed); /* keeps the unacknowledged posts from other nodes */
 void feed_job_go_on(struct node *node, struct feed *feed, struct feed_task *task);
 /* Called when all followers have the post. */
 void feed_job_pushed(struct node *node, struct feed *feed, struct feed_task *task);
@@ -227,6 +228,7 @@ extern const struct parameter feed_parameters[];
 extern const struct claim feed_claims[];
 extern const struct boundary feed_boundaries[];
 const char *feed_check_params(const void *params, size_t nodes);
+const char *feed_check_use(const void *params, uint32_t use, const struct model *used);
 bool feed_claim_stands(const struct claim *claim, const void *params, size_t nodes);
 
 extern const struct model feed_model;

@@ -41,6 +41,9 @@ const struct parameter feed_parameters[] = {
                           "Posts that a node pushes at the same time."),
     SPACELIKE_PARAM_CHOICE(struct feed_params, acknowledge, "together", acknowledge_choices, acknowledge_meanings,
                            "When a node acknowledges posts to the queue."),
+    SPACELIKE_PARAM_DURATION(struct feed_params, extend_every, "0s", 0, 3600,
+                             "How often a node restarts the queue's `visibility` for the posts that it still pushes, "
+                             "so that no other node gets them; 0s: never."),
     SPACELIKE_PARAM_COUNT(struct feed_params, backfill, "64", 0, PARTS_MOST,
                           "Number of older posts that a new follower gets."),
     SPACELIKE_PARAM_COUNT(struct feed_params, follow_limit, "0", 0, 1e9,
@@ -58,6 +61,15 @@ const char *feed_check_params(const void *given, size_t nodes) {
     (void)given;
     (void)nodes;
     return NULL;
+}
+
+const char *feed_check_use(const void *given, uint32_t use, const struct model *used) {
+    const struct feed_params *params = given;
+    if (use != FEED_JOBS || used == NULL || params->extend_every == 0) {
+        return NULL;
+    }
+    const bool can_extend = strcmp(used->name, "queue") == 0 || strcmp(used->name, "pubsub") == 0;
+    return can_extend ? NULL : "\"extend_every\" needs a visibility timeout; expected the model queue or pubsub";
 }
 
 const struct claim feed_claims[] = {

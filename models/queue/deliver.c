@@ -54,6 +54,15 @@ static void measure(struct node *node, const struct mq_node *mq, const struct mq
     }
 }
 
+/* Begins the visibility timeout. All are equally long, so the list stays in the order in which they end. */
+static void hide(struct node *node, struct mq_node *mq, struct mq_message *message) {
+    mq_take_out(mq, message);
+    message->place = MQ_UNDER_WAY;
+    message->due = mq->broker.time + mq_params(node)->visibility;
+    mq_list_push(&mq->broker.tables[MQ_MESSAGES], &mq_queue(mq, message->queue)->under_way, &message->link);
+    mq_note_due(node, mq, message->due);
+}
+
 static struct operation_part deliver(struct node *node, struct mq_node *mq, uint64_t id, uint64_t session) {
     const struct mq_params *params = mq_params(node);
     struct mq_message *message = mq_message(mq, id);
@@ -70,12 +79,8 @@ static struct operation_part deliver(struct node *node, struct mq_node *mq, uint
         mq_forget(node, mq, id);
         return part;
     }
-    mq_take_out(mq, message);
-    message->place = MQ_UNDER_WAY;
-    message->due = mq->broker.time + params->visibility;
-    mq_list_push(&mq->broker.tables[MQ_MESSAGES], &queue->under_way, &message->link);
+    hide(node, mq, message);
     hold(node, mq, message, session);
-    mq_note_due(node, mq, message->due);
     return part;
 }
 
@@ -171,23 +176,37 @@ static struct mq_message *find_delivered(struct node *node, const struct mq_node
     return is_late && mq_params(node)->late_ack != MQ_LATE_ACCEPT ? NULL : message;
 }
 
+/* SQS: ChangeMessageVisibility. It has no effect once the timeout is over. */
+static void extend(struct node *node, struct mq_node *mq, const struct operation_part *part) {
+    struct mq_message *message = mq_message(mq, (uint64_t)part->expected >> DELIVERY_BITS);
+    if (message != NULL && message->place == MQ_UNDER_WAY && receipt_of(message) == part->expected &&
+        message->due != SIM_NEVER) {
+        hide(node, mq, message);
+    }
+}
+
 void mq_acknowledge(struct node *node, struct mq_node *mq, uint64_t index, const struct mq_entry *entry) {
     struct reply reply = {.status = REPLY_OK, .hint = NODE_NONE};
     if (mq_recall(mq, entry, &reply)) {
         mq_answer(node, mq, index, reply);
         return;
     }
-    uint32_t count, done = 0;
+    uint32_t count, done = 0, extensions = 0;
     const struct operation_part *parts = node_parts(node, entry->value, &count);
     uint64_t queues[PARTS_MOST];
     for (uint32_t i = 0; i < count; i++) {
+        if (parts[i].kind == OP_HANDLE) {
+            extend(node, mq, &parts[i]);
+            extensions++;
+            continue;
+        }
         const struct mq_message *message = find_delivered(node, mq, &parts[i]);
         if (message != NULL) {
             queues[done++] = message->queue;
             mq_forget(node, mq, message->link.id);
         }
     }
-    if (done > 0 || count == 0 || mq_params(node)->late_ack != MQ_LATE_REJECT) {
+    if (done > 0 || count == extensions || mq_params(node)->late_ack != MQ_LATE_REJECT) {
         mq_remember(node, mq, entry->session, entry->sequence, 0);
     } else {
         reply.status = REPLY_FAIL;

@@ -71,7 +71,8 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
          .level = FINDING_WARNING,
          .unit = FINDING_COUNT,
          .sentence = "{subject} doubled: {value}",
-         .meaning = "A message or an order was handled more than once, or an id was given out twice.",
+         .meaning = "A message or an order was handled more than once, or an id was given out twice. Or a feed pushed "
+                    "a post more than once without a fault.",
          .advice = "Retries repeat work. Make the receiver idempotent, or let it remember what it has handled."},
     [FINDING_WORK_STUCK] = {.name = "work-stuck",
                             .level = FINDING_WARNING,
@@ -305,7 +306,7 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
     [FINDING_NOT_CHECKED] =
         {.name = "not-checked",
          .level = FINDING_NOTE,
-         .meaning = "These checks do not affect the verdict. Either this run could not test them, or a hunt left them "
+         .meaning = "These checks do not affect the verdict. Either no run could test them, or a hunt left them "
                     "out because the design does not guarantee them.",
          .advice = "`spacelike run --verbose` gives the reason for each. `spacelike hunt` makes runs that test them."},
     [FINDING_NOT_GUARANTEED] = {.name = "not-guaranteed",

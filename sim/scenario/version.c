@@ -12,6 +12,7 @@ static const struct scenario_version versions[SCENARIO_NEWEST_VERSION] = {
      .disk_sync_words = "about 1 ms",
      .settle_limit = 60 * SIM_SECOND,
      .feeds_read_locally = true,
+     .feeds_extend_jobs = true,
      .inactive_loads = 0.01,
      .is_strict = true},
 };

@@ -16,6 +16,7 @@ struct scenario_version {
     const char *disk_sync, *disk_sync_words;
     sim_time settle_limit;   /* how long a run may continue after its duration (sim/run/settle.h); 0: it does not */
     bool feeds_read_locally; /* a feed in several regions gets a replica of its store in each (read/usual_feed.h) */
+    bool feeds_extend_jobs;  /* with the queue that it gets, a feed keeps a post for as long as its push takes */
     double inactive_loads;   /* how often an inactive user of a feed loads a page, relative to an active one */
     bool is_strict; /* findings have their strict levels, failed requests count as slow, and hunts are strict */
 };

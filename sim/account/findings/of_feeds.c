@@ -1,7 +1,8 @@
-/* Findings that follow from the settings of a feed: the places that it depends on, and what the model leaves out. */
+/* Findings about a feed: the places that it depends on, posts that it pushes twice, and what the model leaves out. */
 #include "sim/account/findings/detectors.h"
 
 #include "sim/account/feed_facts.h"
+#include "sim/measure/systems/pending_items.h"
 #include "sim/scenario/model_traits.h"
 #include "sim/scenario/regions.h"
 
@@ -42,12 +43,39 @@ static void add_idle_cap(struct findings *findings, const struct scenario *scena
     findings_add_detail(findings, FINDING_ADVICE, words.text, words);
 }
 
+static void add_visibility(struct findings *findings, const struct scenario *scenario,
+                           const struct system_config *feed) {
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        const struct system_config *queue = &scenario->systems[i];
+        if (feed_uses_system(feed, i) && traits_parameter(queue->model, "visibility") != NULL) {
+            const struct phrase words = phrase_of("%s: a post is pushed again if its push outlasts the queue's "
+                                                  "\"visibility\"; set \"extend_every\" to less than that",
+                                                  feed->name);
+            findings_add_detail(findings, FINDING_ADVICE, words.text, words);
+        }
+    }
+}
+
+/* After a fault, a post is rightly pushed again. Before one, that inflates the cost of fan-out. */
+static void add_doubled_pushes(struct findings *findings, const struct run *run, uint32_t system) {
+    const sim_time until =
+        cluster_occurrence_count(run->cluster) > 0 ? cluster_occurrence(run->cluster, 0)->start : SIM_NEVER;
+    const uint32_t count = pending_items_count_doubled(measures_pending_items(run->measures), system, until);
+    if (count > 0) {
+        findings_add(findings, &(struct run_finding){.kind = FINDING_WORK_DOUBLED,
+                                                     .subject = phrase_of("pushes of posts"),
+                                                     .most = count});
+        add_visibility(findings, run->scenario, &run->scenario->systems[system]);
+    }
+}
+
 void detect_feeds(const struct inquiry *inquiry, struct findings *findings) {
     const struct scenario *scenario = inquiry->run->scenario;
     for (uint32_t i = 0; i < scenario->system_count; i++) {
         if (system_is_feed(&scenario->systems[i])) {
             add_single_points(findings, scenario, &scenario->systems[i]);
             add_idle_cap(findings, scenario, i);
+            add_doubled_pushes(findings, inquiry->run, i);
         }
     }
 }

@@ -26,6 +26,9 @@ void pending_items_probe(struct pending_items *all, struct arena *arena, uint32_
     } else if ((item->settled & metric) == 0) {
         item->settled |= metric;
         item->last_settled = probe->at;
+    } else if ((item->repeated & metric) == 0) {
+        item->repeated |= metric;
+        item->last_repeated = probe->at;
     }
 }
 
@@ -47,4 +50,14 @@ sim_time pending_items_settled_at(const struct pending_items *all, uint32_t syst
     }
     const struct pending_item *found = &all->items[place - 1];
     return (found->pending & ~found->settled) != 0 ? SIM_NEVER : found->last_settled;
+}
+
+uint32_t pending_items_count_doubled(const struct pending_items *all, uint32_t system, sim_time until) {
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < all->count; i++) {
+        const struct pending_item *item = &all->items[i];
+        const bool is_doubled = item->pending != 0 && (item->pending & ~item->repeated) == 0;
+        count += is_doubled && item->system == system && item->last_repeated < until;
+    }
+    return count;
 }

@@ -14,6 +14,8 @@ static const char replicated_store[] =
     "{\"model\": \"leader\", \"params\": {\"reads\": \"any\", \"failover\": \"never\"}, "
     "\"service\": {\"request\": \"20us\", \"key\": \"10us\"}}";
 static const char usual_queue[] = "{\"model\": \"queue\", \"params\": {\"visibility\": \"5s\"}}";
+/* Twice within that visibility, so that one request may be lost. */
+static const char extending_params[] = "{\"extend_every\": \"2s\"}";
 /* The celebrities reach the default `threshold`, and popular users post more, so that hybrid differs from push. */
 static const char usual_inputs[] =
     "{\"graph\": {\"users\": 12000, \"followers\": {\"power\": {\"least\": 5, \"most\": 2000}}, "
@@ -147,6 +149,9 @@ static void complete_feed(cJSON *root, cJSON *systems, cJSON *feed, const struct
         scenario->version.feeds_read_locally ? add_replicated_store(systems, feed, &scenario->network) : NULL;
     const char *store = replicated != NULL ? replicated : add_system(systems, feed, "store", usual_store);
     const char *queue = add_system(systems, feed, "queue", usual_queue);
+    if (scenario->version.feeds_extend_jobs && has_text(member(systems, queue), "model", "queue")) {
+        fill(feed, "params", cJSON_Parse(extending_params), 1);
+    }
     cJSON *uses = fill(feed, "uses", cJSON_CreateObject(), 0), *workload;
     for (size_t i = 0; i < STORES; i++) {
         fill(uses, stores[i], replicated != NULL ? nearest_node_of(store) : cJSON_CreateString(store), 0);
