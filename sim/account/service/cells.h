@@ -30,7 +30,8 @@ struct cell {
     double median_s, p99_s;
 };
 
-/* The longest time from the start of a request until it, or a later one, succeeds in any region. */
+/* The longest time from the start of a request until it, or a later one, succeeds in any region. The idle
+ * time after the last failure does not count. */
 struct outage {
     double length_s, from_s;
     bool is_open; /* it still lasts at the next period, or at the end of the run */

@@ -144,12 +144,27 @@ void counting_note_waits(struct run_requests *requests, const struct period_time
 
 /* ---- The pause ---- */
 
-/* The time from a request's start until it, or a later one of these lists, succeeds. The lists are merged from their
- * ends. */
+/* Call it for each request, from the last to the first. `gap` is the time from the end of the failures so far until
+ * the next request that does not fail, or else until `until` if a request comes after that. */
+static sim_time idle_time_after(const struct noted_request *request, sim_time until, struct interval *gap) {
+    if (!request->has_failed || request->invoked >= until) {
+        *gap = (struct interval){0, request->invoked < until ? request->invoked : until};
+        return 0;
+    }
+    if (request->completed > gap->from) {
+        gap->from = request->completed;
+    }
+    return gap->until > gap->from ? gap->until - gap->from : 0;
+}
+
+/* The time from a request's start until it, or a later one of these lists, succeeds. The system may have been
+ * back since the last failure, so the idle time from there to the next request is left out. The lists are merged from
+ * their ends. */
 static struct outage longest_wait(const struct request_list *const *all, uint32_t count, struct interval during) {
     uint32_t left[MOST_LISTS] = {0}, used = 0;
     const struct request_list *lists[MOST_LISTS] = {NULL};
     sim_time next_success = SIM_NEVER, last_end = 0;
+    struct interval gap = {0};
     struct outage longest = {0};
     assert(count <= MOST_LISTS);
     for (uint32_t i = 0; i < count; i++) {
@@ -182,7 +197,8 @@ static struct outage longest_wait(const struct request_list *const *all, uint32_
         const bool is_open = next_success == SIM_NEVER;
         const sim_time known_until = last_end < during.until ? last_end : during.until;
         const sim_time from = last->invoked > during.from ? last->invoked : during.from;
-        const double wait_s = seconds((is_open ? known_until : next_success) - from);
+        const sim_time idle = idle_time_after(last, during.until, &gap);
+        const double wait_s = seconds((is_open ? known_until : next_success) - from - idle);
         if (wait_s > longest.length_s) {
             longest = (struct outage){.length_s = wait_s, .from_s = seconds(from), .is_open = is_open};
         }

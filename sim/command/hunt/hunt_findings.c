@@ -1,6 +1,7 @@
 #include "sim/command/hunt/hunt_findings.h"
 
 #include "sim/check/checks.h"
+#include "sim/run/claimed.h"
 #include "sim/statistics/statistics.h"
 
 #include <math.h>
@@ -45,6 +46,17 @@ static void add_other_designs(const struct named_designs *designs, struct findin
     }
 }
 
+/* A hunt draws its own faults, so those of the scenario do not decide what is guaranteed. */
+static struct phrase unchecked_words(const struct scenario *scenario, const char *check) {
+    struct scenario calm = *scenario;
+    calm.fault_count = 0;
+    if (claimed_holds(&calm, check)) {
+        return phrase_of("the design guarantees %s, but no run of the hunt could judge it; try more seeds", check);
+    }
+    return phrase_of(
+        "the design does not guarantee %s, so the hunt did not check it; to check it, add it to \"expect\"", check);
+}
+
 /* Users take these two for granted, but a hunt checks them only if they are guaranteed or expected. */
 static void add_unchecked(const struct scenario *scenario, const struct hunt_result *result,
                           struct findings *findings) {
@@ -53,11 +65,7 @@ static void add_unchecked(const struct scenario *scenario, const struct hunt_res
         const bool is_tried =
             check_set_has(&result->checks_judged, names[i]) || check_set_has(&result->checks_empty, names[i]);
         if (!is_tried && check_understands(check_find(names[i]), &scenario->workloads[0])) {
-            findings_add_detail(
-                findings, FINDING_NOT_CHECKED, names[i],
-                phrase_of(
-                    "the design does not guarantee %s, so the hunt did not check it; to check it, add it to \"expect\"",
-                    names[i]));
+            findings_add_detail(findings, FINDING_NOT_CHECKED, names[i], unchecked_words(scenario, names[i]));
         }
     }
 }
