@@ -263,7 +263,7 @@ NEEDS = {
     **each("leader", "replay", having(reads="any"), work(rate(300), route="random"), {"system": {"disk": {"sync": "2ms"}}}),
     **each("quorum", "members", to(4)),
     **each("quorum", "down_after", to("1s")),
-    **each("quorum", "hint_window", having(down_after="1s"), {"faults": [{"at": "200ms", "crash": "it/1"}]}),
+    **each("quorum", "hint_window", having(down_after="1s"), faults(fault(0.2, 3.5, "crash", "it/1"))),
     **each("paxos", "read_leases stale_reads staleness_bound", having(reads="lease"), work(route="random")),
     **each("raft", "read_leases stale_reads staleness_bound", having(reads="lease"), work(route="random")),
     **each("raft", "strict_reconfig", faults(fault(0, 4, "crash", "it/3"), fault(2, 1, "member-remove", "it/2"))),

@@ -202,6 +202,18 @@ static struct phrase timeout_words(const struct scenario *scenario, double media
                      phrase_time(policy->retries.timeout).text);
 }
 
+/* Without such a fault, a timeout has another cause than a nearest node that does not answer. */
+static bool silences_nodes(const struct view *view) {
+    const struct scenario *scenario = view->scenario;
+    for (const struct fault_config *it = scenario->faults; it < scenario->faults + scenario->fault_count; it++) {
+        if (fault_harms(it->kind, HARM_DOWN | HARM_PAUSE | HARM_PARTITION) &&
+            1 + periods_index(scenario, view->periods, it) == view->index) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The latency of a region that is not served, or of a period that is mostly an outage, is no further news. */
 static void add_slowness(const struct view *view, int access, struct findings *findings) {
     const uint32_t served = find_served(view, access);
@@ -222,12 +234,13 @@ static void add_slowness(const struct view *view, int access, struct findings *f
     }
     if (slow != 0) {
         const struct phrase where = choice_in_places(view->setting, slow);
+        const struct phrase cause = silences_nodes(view) ? timeout_words(view->scenario, least_s) : (struct phrase){""};
         findings_add(findings, &(struct run_finding){.kind = FINDING_SLOW,
                                                      .subject = phrase_of("%ss%s", noun_of(view, access), where.text),
                                                      .when = view->words.span,
                                                      .period = view->index,
                                                      .most = factor,
-                                                     .detail = timeout_words(view->scenario, least_s)});
+                                                     .detail = cause});
     }
 }
 

@@ -19,17 +19,6 @@ static void add_miss(struct trial_result *result, double miss, struct phrase fai
     result->miss += miss;
 }
 
-static double miss_of(const struct run *run) {
-    double miss = 0;
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        const struct run_expectation *judged = &run->expectations[i];
-        if (judged->verdict != VERDICT_HOLDS) {
-            miss += judged->has_value ? goal_miss(judged->expectation, judged->value) : 1;
-        }
-    }
-    return miss > 0 ? miss : 1;
-}
-
 /* Whether a latency goal covers a time in the second half of this fault, in which all its requests fail or wait. */
 static bool hides_outage(const struct run *run, const struct expectation *goal, const struct fault_occurrence *fault) {
     struct window own;
@@ -68,6 +57,21 @@ static uint64_t find_outages(const struct run *run, const struct expectation *go
         }
     }
     return faults;
+}
+
+/* A latency that is within its limit has no verdict if most requests fail in an outage. That is the nearest miss. */
+static double miss_of(const struct run *run) {
+    const double least = 1e-6;
+    double miss = 0;
+    for (uint32_t i = 0; i < run->expectation_count; i++) {
+        const struct run_expectation *judged = &run->expectations[i];
+        if (judged->verdict == VERDICT_INCONCLUSIVE && find_outages(run, judged->expectation) != 0) {
+            miss += least;
+        } else if (judged->verdict != VERDICT_HOLDS) {
+            miss += judged->has_value ? goal_miss(judged->expectation, judged->value) : 1;
+        }
+    }
+    return miss > 0 ? miss : 1;
 }
 
 /* The same for all reads, or all writes, whatever the goals are. */
@@ -109,11 +113,11 @@ uint64_t trial_survivable_faults(const struct search_problem *problem) {
     return survived;
 }
 
-/* A goal that holds only because the design is down while another is not; NULL: there is none. */
+/* A goal that is not violated only because the design is down while another is not; NULL: there is none. */
 static const struct expectation *find_hollow_goal(const struct search_problem *problem, const struct run *run) {
     for (uint32_t i = 0; i < run->expectation_count; i++) {
         const struct run_expectation *judged = &run->expectations[i];
-        if (judged->verdict == VERDICT_HOLDS &&
+        if (judged->verdict != VERDICT_VIOLATED &&
             (find_outages(run, judged->expectation) & problem->survivable_faults) != 0) {
             return judged->expectation;
         }
