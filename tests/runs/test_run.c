@@ -1,4 +1,5 @@
 /* Whole runs: exact times, steps, determinism, the story and the summary. */
+#include "sim/check/invariant/step_stuck.h"
 #include "sim/run/run.h"
 #include "sim/run/summary.h"
 #include "sim/run/words/story.h"
@@ -510,6 +511,28 @@ START_TEST(operations_and_series_are_tables) {
 }
 END_TEST
 
+START_TEST(a_large_run_notes_messages_only_if_it_judges_progress) {
+    static const struct {
+        const char *duration, *expect;
+        bool notes;
+    } rows[] = {{"10s", "", true}, {"1h", "", false}, {"1h", "{'check': 'progress'}", true}};
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        char text[400];
+        snprintf(text, sizeof text,
+                 "{'title': 't', 'duration': '%s', 'systems': {'store': {'model': 'raft', 'nodes': 3}},"
+                 " 'workload': {'kind': 'register', 'arrivals': {'poisson': '100/s'}}, 'expect': [%s]}",
+                 rows[i].duration, rows[i].expect);
+        struct scenario *scenario = scenario_of(text, 1);
+        struct run *run = run_prepare(scenario, &(struct run_options){.is_lean = true});
+        run_until(run, 2 * SIM_SECOND);
+        const node_id leader = cluster_leader(run->cluster, 0);
+        ck_assert_int_eq(steps_last_message(run->invariants[0], leader, (leader + 1) % 3).type != NULL, rows[i].notes);
+        run_free(run);
+        scenario_free(scenario);
+    }
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("run");
     TCase *tests = tcase_create("run");
@@ -520,6 +543,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_run_may_be_stepped_and_stays_the_same);
     tcase_add_test(tests, two_runs_side_by_side_are_what_they_are_alone);
     tcase_add_test(tests, the_progress_function_may_stop_a_run);
+    tcase_add_test(tests, a_large_run_notes_messages_only_if_it_judges_progress);
     tcase_add_test(tests, raft_is_deterministic);
     tcase_add_test(tests, a_pure_toy_is_deterministic);
     tcase_add_loop_test(tests, what_depends_on_addresses_is_found_and_named, 0, sizeof impure / sizeof impure[0]);
