@@ -76,8 +76,8 @@ static void describe_target(const struct race *race, const struct canvas_target 
         break;
     case RACE_DESIGN:
         text_add(words, "Choose the design");
-        if (side < race->side_count && race_filled_in(race, side).text[0] != '\0') {
-            text_add(words, ". Filled in: %s", race_filled_in(race, side).text);
+        if (side < race->side_count) {
+            race_add_filled_in(race, side, ". Filled in: ", words);
         }
         break;
     case RACE_NODES_STEP:

@@ -193,12 +193,11 @@ struct race *race_new(struct document *document, const struct race_options *opti
                     race->side_count > 1 ? designs_chosen_name(race->sides[1].scenario) : NULL);
     race_seek(race, document->moment > 0 ? document->moment : opening_time(race));
     race_play_for(race, 0);
-    const struct phrase filled_in = race_filled_in(race, 0);
-    if (!document_can_undo(document) && filled_in.text[0] != '\0' &&
-        strcmp(designs_chosen_name(race->sides[0].scenario), RACE_OWN_DESIGN) == 0) {
-        race_notify(
-            race, phrase_of("This run differs from your file’s. For a fair race, it has filled in: %s.", filled_in.text)
-                      .text);
+    if (!document_can_undo(document) && strcmp(designs_chosen_name(race->sides[0].scenario), RACE_OWN_DESIGN) == 0) {
+        struct text notice = {0};
+        race_add_filled_in(race, 0, "This run differs from your file’s. For a fair race, it has filled in: ", &notice);
+        race_notify(race, notice.length > 0 ? notice.bytes : "");
+        text_free(&notice);
     }
     return race;
 }

@@ -108,7 +108,7 @@ struct race {
 
     struct menu menu;
     bool shows_help, is_asking, is_pressed;
-    char notice[400];
+    char notice[1000];
     struct rect notice_anchor; /* of the control that was refused; width 0: the notice is no refusal */
     enum wish wish;
 
@@ -192,8 +192,9 @@ const struct race_request *race_last_request(const struct race *race, uint32_t s
 struct answer race_answer(const struct race *race, const struct race_request *request);
 void race_headline(const struct race *race, uint32_t side, struct phrase *headline, struct phrase *sentence);
 struct phrase race_fault_words(const struct race *race, uint32_t side, const struct race_fault *fault);
-struct phrase race_value_words(const cJSON *value);                   /* a setting: "700 ms", "on", "read index" */
-struct phrase race_filled_in(const struct race *race, uint32_t side); /* its fair defaults; "": none */
+struct phrase race_value_words(const cJSON *value); /* a setting: "700 ms", "on", "read index" */
+/* Appends `before` and the fair defaults of the design, if it has any. */
+void race_add_filled_in(const struct race *race, uint32_t side, const char *before, struct text *out);
 struct phrase stopwatch_words(sim_time time);
 struct phrase race_plain_words(const char *meaning); /* of a setting, without its markup and its sources */
 const char *race_place_label(const struct race *race, uint32_t side, node_id endpoint);

@@ -264,10 +264,7 @@ static uint32_t end_faults(struct draft *draft, node_id node, uint32_t harm) {
         const struct fault_config *fault = &run->scenario->faults[occurrence->fault];
         bool lasts = occurrence->start <= draft->now && occurrence->end > draft->now &&
                      fault_kinds[fault->kind].span != FAULT_INSTANT;
-        bool hits = node == NODE_NONE;
-        for (uint32_t t = 0; t < occurrence->target_count; t++) {
-            hits = hits || occurrence->targets[t] == node;
-        }
+        const bool hits = node == NODE_NONE || fault_hits_node(occurrence, node);
         if (!lasts || !hits || fault->schedule != FAULT_ONCE || (harm != 0 && !fault_harms(fault->kind, harm))) {
             continue;
         }
