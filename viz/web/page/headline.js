@@ -73,8 +73,8 @@ export class Headline {
      * @param {string} verdict @param {import('./shapes.js').Board['findings']} findings */
     showFindings(verdict, findings) {
         this.findings.hidden = findings.length === 0;
-        const warnings = findings.filter(finding => finding.level === 'warning'), named = warnings.length > 0 ? warnings : findings;
-        write(this.verdict, `${verdict}: ${[...new Set(named.map(finding => finding.name))].join(', ')}`);
+        const names = [...new Set(findings.filter(finding => finding.level === 'warning').map(finding => finding.name))];
+        write(this.verdict, names.length > 0 ? `${verdict}: ${names.join(', ')}` : verdict);
         this.findingList.replaceChildren(...findings.map(({ level, name, text }) => element('li', `${level} ${name}: ${text}`)));
     }
 
