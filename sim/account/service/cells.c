@@ -17,9 +17,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The time before the first fault shows what is normal if it has this much. */
+/* The time before the first fault shows what is normal if it has this much. If none of 300 requests fails, less than
+ * 1% of such requests do, with 95% confidence. */
 #define LEAST_NORMAL_TIME (2 * SIM_SECOND)
-enum { LEAST_NORMAL_REQUESTS = 50 };
+enum { LEAST_NORMAL_REQUESTS = 300 };
 #define QUICK_RECOVERY_S 1.0 /* a longer one is checked against a run without faults */
 /* A larger run is not repeated without faults, because that would need its time and memory once more. */
 #define MOST_REPEATED_EVENTS 2e6
