@@ -212,7 +212,7 @@ static double draw_best(const struct layout *it, uint32_t index, double top) {
                         best_is_unknown(it->choice, period) ? "Best: the run ends too soon to tell" : "Best");
     for (enum best_question question = 0; question < BEST_QUESTIONS; question++) {
         const struct phrase label = best_label(it->choice, question);
-        const struct phrase numbers = best_numbers(it->choice, best_designs(it->choice, question, period));
+        const struct phrase numbers = best_answer(it->choice, question, period);
         if (label.text[0] != '\0' && !best_is_unknown(it->choice, period)) {
             area.y += paragraph(it, area, TYPE_BODY, INK_TEXT, phrase_of("%s: %s", label.text, numbers.text).text);
         }

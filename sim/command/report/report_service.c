@@ -212,8 +212,7 @@ void report_best(const struct choice *choice, FILE *to) {
         }
         table_cell(&table, "  %s", best_label(choice, question).text);
         for (uint32_t period = 0; period < choice->period_count && best_is_asked(question, period); period++) {
-            const struct phrase designs = best_numbers(choice, best_designs(choice, question, period));
-            table_cell(&table, "%s", best_is_unknown(choice, period) ? "unknown" : designs.text);
+            table_cell(&table, "%s", best_answer(choice, question, period).text);
         }
         table_end_row(&table);
     }

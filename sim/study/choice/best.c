@@ -22,18 +22,23 @@ bool best_rules_out(const struct choice_row *row) {
     return row->runs == 0;
 }
 
-static bool serves_every_region(const struct choice *choice, const struct choice_row *row, uint32_t period) {
-    for (uint32_t i = 0; i < row->findings.count; i++) {
-        const struct run_finding *it = &row->findings.items[i];
-        if (finding_kinds[it->kind].denies_service && it->period == period) {
-            return false;
-        }
-    }
+/* If a region has sent no request, nothing shows that it is served. */
+static bool has_silent_region(const struct choice *choice, const struct choice_row *row, uint32_t period) {
     for (uint32_t region = 0; region < choice->setting.region_count; region++) {
         const struct row_cell *cells = row->periods[period].cells[region];
         if (!choice->setting.regions[region].is_foreign && isnan(cells[ACCESS_READ].failed) &&
             isnan(cells[ACCESS_WRITE].failed)) {
-            return false; /* it sent no request, so nothing shows that it is served */
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool serves_those_who_ask(const struct choice *choice, const struct choice_row *row, uint32_t period) {
+    for (uint32_t i = 0; i < row->findings.count; i++) {
+        const struct run_finding *it = &row->findings.items[i];
+        if (finding_kinds[it->kind].denies_service && it->period == period) {
+            return false;
         }
     }
     return choice_worst_failed(choice, &row->periods[period]) < NOT_SERVED_SHARE;
@@ -106,7 +111,7 @@ static bool is_listed(const struct choice *choice, const struct choice_row *row,
     case BEST_DELIVERY:
         return best_is_asked(question, period) && has_least(choice, row, question);
     default:
-        return serves_every_region(choice, row, period);
+        return serves_those_who_ask(choice, row, period) && !has_silent_region(choice, row, period);
     }
 }
 
@@ -274,4 +279,16 @@ void best_put(const struct choice *choice, struct json_writer *json) {
         json_end(json);
     }
     json_end(json);
+}
+
+struct phrase best_answer(const struct choice *choice, enum best_question question, uint32_t period) {
+    const uint64_t designs = best_designs(choice, question, period);
+    bool is_unknown = best_is_unknown(choice, period);
+    for (const struct choice_row *row = choice->rows; row < choice->rows + choice->row_count; row++) {
+        if (question == BEST_SERVICE && designs == 0 && !best_rules_out(row) &&
+            has_silent_region(choice, row, period)) {
+            is_unknown = is_unknown || serves_those_who_ask(choice, row, period);
+        }
+    }
+    return is_unknown ? phrase_of("unknown") : best_numbers(choice, designs);
 }
