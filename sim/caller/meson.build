@@ -2,7 +2,7 @@ caller_lib = static_library('caller',
   [
     'caller.c',
     'digest.c',
-  'down_nodes.c',
+    'down_nodes.c',
     'limits.c',
     'node_calls.c',
     'route.c',

@@ -157,7 +157,7 @@ static void draw_normally(struct canvas *canvas, struct rect area, const struct 
 
 /* ---- During a fault ---- */
 
-/* What its position does not show; NULL: nothing. */
+/* Harm that the position of a mark does not show, such as lost writes; NULL: there is none. */
 static const char *harm_words(const struct choice *choice, const struct row_period *period) {
     const bool reads = choice_worst(choice, period, ACCESS_READ).failed < NOT_SERVED_SHARE;
     const bool writes = choice_worst(choice, period, ACCESS_WRITE).failed < NOT_SERVED_SHARE;

@@ -11,7 +11,7 @@
 
 struct noted_request {
     sim_time invoked, completed;
-    sim_time age;       /* of a stale read: how long its value had been outdated */
+    sim_time age;       /* how long the value of a stale read had been outdated */
     sim_time think;     /* in a closed load: the client's mean wait before its next request */
     uint32_t number;    /* of requests that the list got before it */
     uint32_t count;     /* requests of the history that it stands for: 1, unless the list is thinned */
