@@ -236,3 +236,10 @@ bool designs_choose(struct source *source, const struct scenario_options *option
     cJSON_Delete(entry);
     return is_good;
 }
+
+void designs_add_defaults(const struct scenario *scenario, const char *before, struct text *out) {
+    const char *own = scenario->designs.own_defaults, *shared = scenario->designs.shared_defaults;
+    if (own[0] != '\0' || shared[0] != '\0') {
+        text_add(out, "%s%s%s%s", before, own, own[0] != '\0' && shared[0] != '\0' ? "; " : "", shared);
+    }
+}

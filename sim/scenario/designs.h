@@ -23,6 +23,8 @@ bool designs_are_changed_by(const char *setting);
 bool designs_choose(struct source *source, const struct scenario_options *options);
 
 const char *designs_chosen_name(const struct scenario *scenario); /* NULL: the file has no designs */
+/* Appends `before` and the words for all fair defaults that were filled in, if there are any. */
+void designs_add_defaults(const struct scenario *scenario, const char *before, struct text *out);
 
 bool designs_is_system(const cJSON *entry);
 /* The system that the first workload calls; NULL: there is none, or it is not clear which. */

@@ -170,7 +170,7 @@ void lanes_put(const struct run *run, const struct facts *facts, const struct co
     put_bands(run, facts, json);
     put_times(json, course);
     json_begin_array(json, "lanes");
-    strips_put(facts, json);
+    strips_put(facts, course, json);
     if (course->ok + course->failed > 0) {
         put_lane(json, course, before, LANE_P99);
     }

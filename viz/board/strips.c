@@ -1,6 +1,5 @@
 #include "viz/board/strips.h"
 
-#include "sim/run/words/course.h"
 #include "viz/charts/request_lanes.h"
 #include "viz/charts/timeline_sides.h"
 #include "viz/run/fact_sides.h"
@@ -42,22 +41,17 @@ static struct canvas *new_canvas(void) {
 
 /* ---- Requests ---- */
 
-static uint32_t slice_of(const struct facts *facts, sim_time at) {
-    const double place = (double)at / (double)facts->duration * COURSE_SLICES;
-    return place < COURSE_SLICES ? (uint32_t)place : COURSE_SLICES - 1;
-}
-
-static void count_requests(const struct facts *facts, uint32_t members, struct count counts[COURSE_SLICES]) {
-    const struct request_marks *marks = facts->marks;
+static void count_requests(const struct request_marks *marks, const struct course *course, uint32_t members,
+                           struct count counts[COURSE_SLICES]) {
     for (const struct request_mark *it = marks->items; it < marks->items + marks->count; it++) {
         if ((members >> it->lane & 1) != 0) {
-            struct count *count = &counts[slice_of(facts, it->invoked)];
+            struct count *count = &counts[course_slice_at(course, it->invoked)];
             count->asked += it->weight;
             count->served += it->outcome == MARK_SERVED ? it->weight : 0;
         }
     }
     for (uint32_t i = 0; i < marks->stale_count; i++) {
-        counts[slice_of(facts, marks->stale[i].invoked)].stale += members >> marks->stale[i].lane & 1;
+        counts[course_slice_at(course, marks->stale[i].invoked)].stale += members >> marks->stale[i].lane & 1;
     }
 }
 
@@ -98,17 +92,20 @@ static const char *region_of(const struct facts *facts, const char *place) {
     return "";
 }
 
-static void put_requests(const struct facts *facts, uint32_t members, struct json_writer *json) {
+static void put_requests(const struct facts *facts, const struct course *course, uint32_t members,
+                         struct json_writer *json) {
+    const struct phrase name = request_lane_name(facts->marks, members);
     struct count counts[COURSE_SLICES] = {{0}};
     struct canvas *canvas = new_canvas();
     request_lane_draw_compact(
         canvas, &(struct lanes_view){.marks = facts->marks, .plot = whole, .until = facts->duration}, members);
-    begin_strip(json, request_lane_name(facts->marks, members).text, canvas);
-    json_put_string(json, "region", region_of(facts, request_lane_name(facts->marks, members).text));
-    count_requests(facts, members, counts);
+    begin_strip(json, name.text, canvas);
+    json_put_string(json, "region", region_of(facts, name.text));
+    count_requests(facts->marks, course, members, counts);
     json_begin_array(json, "words");
     for (uint32_t i = 0; i < COURSE_SLICES; i++) {
-        json_put_string(json, NULL, i < slice_of(facts, facts->warmup) ? "warm-up" : count_words(counts[i]).text);
+        json_put_string(json, NULL,
+                        i < course_slice_at(course, facts->warmup) ? "warm-up" : count_words(counts[i]).text);
     }
     json_end(json);
     put_gaps(facts, members, json);
@@ -134,11 +131,11 @@ static void put_side(const struct facts *facts, uint32_t row, struct json_writer
     free(slices);
 }
 
-void strips_put(const struct facts *facts, struct json_writer *json) {
+void strips_put(const struct facts *facts, const struct course *course, struct json_writer *json) {
     uint32_t members[CHOICE_MOST_REGIONS];
     const uint32_t count = facts->marks != NULL ? request_lanes_choose(facts->marks, MOST_LANES, members) : 0;
     for (uint32_t i = 0; i < count; i++) {
-        put_requests(facts, members[i], json);
+        put_requests(facts, course, members[i], json);
     }
     for (uint32_t row = 0; row < timeline_side_count(facts); row++) {
         put_side(facts, row, json);

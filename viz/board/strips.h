@@ -3,9 +3,10 @@
 #define VIZ_BOARD_STRIPS_H
 
 #include "sim/format/json_write.h"
+#include "sim/run/words/course.h"
 #include "viz/run/facts.h"
 
 /* Writes an element of "lanes" (board.h) for each lane of the requests, and for each side of a partition. */
-void strips_put(const struct facts *facts, struct json_writer *json);
+void strips_put(const struct facts *facts, const struct course *course, struct json_writer *json);
 
 #endif

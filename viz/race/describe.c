@@ -77,7 +77,7 @@ static void describe_target(const struct race *race, const struct canvas_target 
     case RACE_DESIGN:
         text_add(words, "Choose the design");
         if (side < race->side_count) {
-            race_add_filled_in(race, side, ". Filled in: ", words);
+            designs_add_defaults(race->sides[side].scenario, ". Filled in: ", words);
         }
         break;
     case RACE_NODES_STEP:

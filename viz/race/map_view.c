@@ -20,6 +20,7 @@ struct view {
     struct rect taken[MOST_PILLS]; /* by labels and answers */
     uint32_t taken_count;
     double warning_height;
+    const struct race_request *overwritten; /* or NULL */
 };
 
 /* ---- Positions ---- */
@@ -415,7 +416,7 @@ static void draw_answer(struct view *view, uint32_t place, bool invites) {
         request != NULL
             ? race_answer(view->race, request)
             : (struct answer){phrase_of("%s", race_is_feed(view->race) ? "post or load" : "write or read"), INK_BLUE};
-    if (request != NULL && race_overwrite(view->race, view->side, view->now).write == request) {
+    if (request != NULL && request == view->overwritten) {
         answer = (struct answer){phrase_of("wrote %u: overwritten", request->number), INK_VERMILION};
     }
     const bool is_crowded = view->map->radius < 18;
@@ -515,7 +516,8 @@ void map_draw(struct canvas *canvas, const struct race *race, uint32_t side) {
                         .own = &race->sides[side],
                         .side = side,
                         .area = race->layout.sides[side].map,
-                        .now = race_now(race)};
+                        .now = race_now(race),
+                        .overwritten = race_overwrite(race, side, race_now(race)).write};
     const struct recording *recording = view.own->recording;
     const struct race_request *newest = race_last_request(race, side, MOST_PLACES);
     struct point wall_ends[MOST_WALLS];

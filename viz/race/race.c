@@ -195,7 +195,8 @@ struct race *race_new(struct document *document, const struct race_options *opti
     race_play_for(race, 0);
     if (!document_can_undo(document) && strcmp(designs_chosen_name(race->sides[0].scenario), RACE_OWN_DESIGN) == 0) {
         struct text notice = {0};
-        race_add_filled_in(race, 0, "This run differs from your file’s. For a fair race, it has filled in: ", &notice);
+        designs_add_defaults(race->sides[0].scenario,
+                             "This run differs from your file’s. For a fair race, it has filled in: ", &notice);
         race_notify(race, notice.length > 0 ? notice.bytes : "");
         text_free(&notice);
     }

@@ -193,8 +193,6 @@ struct answer race_answer(const struct race *race, const struct race_request *re
 void race_headline(const struct race *race, uint32_t side, struct phrase *headline, struct phrase *sentence);
 struct phrase race_fault_words(const struct race *race, uint32_t side, const struct race_fault *fault);
 struct phrase race_value_words(const cJSON *value); /* a setting: "700 ms", "on", "read index" */
-/* Appends `before` and the fair defaults of the design, if it has any. */
-void race_add_filled_in(const struct race *race, uint32_t side, const char *before, struct text *out);
 struct phrase stopwatch_words(sim_time time);
 struct phrase race_plain_words(const char *meaning); /* of a setting, without its markup and its sources */
 const char *race_place_label(const struct race *race, uint32_t side, node_id endpoint);

@@ -37,15 +37,6 @@ const char *race_place_label(const struct race *race, uint32_t side, node_id end
     return race->map->places[race->map->place_of[side][endpoint]].label;
 }
 
-void race_add_filled_in(const struct race *race, uint32_t side, const char *before, struct text *out) {
-    const struct named_designs *designs = &race->sides[side].scenario->designs;
-    const bool has_own = designs->own_defaults[0] != '\0', has_shared = designs->shared_defaults[0] != '\0';
-    if (has_own || has_shared) {
-        text_add(out, "%s%s%s%s", before, designs->own_defaults, has_own && has_shared ? "; " : "",
-                 designs->shared_defaults);
-    }
-}
-
 bool race_is_feed(const struct race *race) {
     return race->sides[0].scenario->workloads[0].kind == WORKLOAD_FEED;
 }

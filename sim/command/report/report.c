@@ -27,6 +27,7 @@
 #include "sim/run/words/expectation.h"
 #include "sim/run/words/phrase.h"
 #include "sim/run/words/story.h"
+#include "sim/scenario/designs.h"
 #include "sim/scenario/figure.h"
 
 #include <assert.h>
@@ -606,18 +607,17 @@ static void print_title(struct run *run, const struct report_style *style, FILE 
 }
 
 static void print_verbose(struct run *run, const struct report_style *style, FILE *to) {
-    const char *own = run->scenario->designs.own_defaults, *shared = run->scenario->designs.shared_defaults;
+    struct text defaults = {0};
     report_picture(run, style, to);
     report_pacelc(run, style, to);
     report_details(run, style, to);
-    if (own[0] != '\0' || shared[0] != '\0') {
+    designs_add_defaults(run->scenario, "", &defaults);
+    if (defaults.length > 0) {
         report_heading(style, to, "Defaults");
         fprintf(to, "  ");
-        struct text all = {0}; /* too long for a phrase */
-        text_add(&all, "%s%s%s", own, own[0] != '\0' && shared[0] != '\0' ? "; " : "", shared);
-        report_wrapped(to, all.bytes, 2, 2);
-        text_free(&all);
+        report_wrapped(to, defaults.bytes, 2, 2);
     }
+    text_free(&defaults);
 }
 
 static void print_answer(const struct run *run, const struct report_style *style, FILE *to) {

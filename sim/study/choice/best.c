@@ -281,14 +281,19 @@ void best_put(const struct choice *choice, struct json_writer *json) {
     json_end(json);
 }
 
-struct phrase best_answer(const struct choice *choice, enum best_question question, uint32_t period) {
-    const uint64_t designs = best_designs(choice, question, period);
-    bool is_unknown = best_is_unknown(choice, period);
+/* Whether a design would be listed for its service if each region had sent a request. */
+static bool may_serve_unseen(const struct choice *choice, uint32_t period) {
     for (const struct choice_row *row = choice->rows; row < choice->rows + choice->row_count; row++) {
-        if (question == BEST_SERVICE && designs == 0 && !best_rules_out(row) &&
-            has_silent_region(choice, row, period)) {
-            is_unknown = is_unknown || serves_those_who_ask(choice, row, period);
+        if (!best_rules_out(row) && has_silent_region(choice, row, period) &&
+            serves_those_who_ask(choice, row, period)) {
+            return true;
         }
     }
-    return is_unknown ? phrase_of("unknown") : best_numbers(choice, designs);
+    return false;
+}
+
+struct phrase best_answer(const struct choice *choice, enum best_question question, uint32_t period) {
+    const uint64_t designs = best_designs(choice, question, period);
+    const bool lacks_evidence = question == BEST_SERVICE && designs == 0 && may_serve_unseen(choice, period);
+    return best_is_unknown(choice, period) || lacks_evidence ? phrase_of("unknown") : best_numbers(choice, designs);
 }
