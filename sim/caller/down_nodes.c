@@ -5,7 +5,7 @@
 
 static bool can_connect(const struct caller *caller, const struct cluster *cluster, node_id node) {
     return cluster_is_up(cluster, node) && !cluster_is_paused(cluster, node) &&
-           !cluster_is_cut(cluster, caller->endpoint, node) && !cluster_is_cut(cluster, node, caller->endpoint);
+           cluster_can_talk(cluster, caller->endpoint, node);
 }
 
 bool down_nodes_has(const struct caller *caller, node_id node) {

@@ -33,8 +33,8 @@ struct call_policy {
     sim_time deadline;
     struct retries_config retries;
     sim_time hedge; /* how long to wait for a reply before also calling a second node; 0: never */
-    sim_time
-        avoid_down; /* time between attempts to connect to a node that is down (down_nodes.h); 0: none is avoided */
+    /* The time between attempts to connect to a node that is down (down_nodes.h); 0: none is avoided. */
+    sim_time avoid_down;
     struct breaker_config breaker;
     uint32_t pool;             /* maximum concurrent attempts; further ones wait; 0: no limit */
     bool cancels;              /* notifies nodes when their reply is no longer needed */

@@ -14,7 +14,7 @@ static enum attempt_reason reason_of(const struct call *call) {
 }
 
 static enum attempt_target target_of(const struct cluster *cluster, node_id client, node_id node) {
-    if (cluster_is_cut(cluster, client, node) || cluster_is_cut(cluster, node, client)) {
+    if (!cluster_can_talk(cluster, client, node)) {
         return ATTEMPT_CUT_OFF;
     }
     return cluster_is_up(cluster, node) && !cluster_is_paused(cluster, node) ? ATTEMPT_REACHABLE : ATTEMPT_DOWN;

@@ -498,6 +498,10 @@ bool cluster_is_cut(const struct cluster *cluster, node_id from, node_id to) {
     return false;
 }
 
+bool cluster_can_talk(const struct cluster *cluster, node_id a, node_id b) {
+    return !cluster_is_cut(cluster, a, b) && !cluster_is_cut(cluster, b, a);
+}
+
 /* ---- Clients ---- */
 
 void cluster_on_reply(struct cluster *cluster, cluster_client_handler handler, void *context) {

@@ -203,6 +203,7 @@ size_t cluster_siblings(const struct cluster *cluster, node_id node, uint64_t ke
 
 /* True if an active partition stops messages from a to b. */
 bool cluster_is_cut(const struct cluster *cluster, node_id from, node_id to);
+bool cluster_can_talk(const struct cluster *cluster, node_id a, node_id b); /* neither direction is cut */
 
 /* Mean one-way latency from a to b in ns, without faults. */
 double cluster_mean_latency(const struct cluster *cluster, node_id from, node_id to);

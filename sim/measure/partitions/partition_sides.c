@@ -6,10 +6,6 @@
 enum { MOST_NODES = 1 << 15, MOST_SIDES = UINT16_MAX - 1 };
 static const size_t most_kept_bytes = (size_t)64 << 20;
 
-static bool can_talk(const struct partition_sides *sides, node_id a, node_id b) {
-    return !cluster_is_cut(sides->cluster, a, b) && !cluster_is_cut(sides->cluster, b, a);
-}
-
 /* The index of the side with these nodes. SIDE_NONE: there are too many sides. */
 static uint16_t number_of(struct partition_sides *sides, uint32_t system, const node_id *nodes, uint32_t count) {
     for (uint32_t i = 0; i < sides->count; i++) {
@@ -55,7 +51,7 @@ static uint16_t find_groups(const struct partition_sides *sides, const struct sy
         while (looked < seen) {
             node_id from = system->first_node + found[looked++];
             for (uint32_t i = first + 1; i < system->nodes; i++) {
-                if (group[i] == SIDE_NONE && can_talk(sides, from, system->first_node + i)) {
+                if (group[i] == SIDE_NONE && cluster_can_talk(sides->cluster, from, system->first_node + i)) {
                     group[i] = groups;
                     found[seen++] = i;
                 }
@@ -75,7 +71,7 @@ static void place_clients(const struct partition_sides *sides, uint32_t system, 
             uint16_t side = SIDE_NONE;
             bool is_one = true;
             for (node_id node = config->first_node; is_one && node < config->first_node + config->nodes; node++) {
-                if (side_of[node] != side && can_talk(sides, client, node)) {
+                if (side_of[node] != side && cluster_can_talk(sides->cluster, client, node)) {
                     is_one = side == SIDE_NONE;
                     side = side_of[node];
                 }

@@ -17,8 +17,7 @@ static bool is_removed(const struct run *run, node_id node) {
 
 static bool could_catch_up(const struct run *run, node_id node) {
     node_id leader = cluster_leader(run->cluster, cluster_system_of(run->cluster, node));
-    bool is_cut = leader != NODE_NONE &&
-                  (cluster_is_cut(run->cluster, leader, node) || cluster_is_cut(run->cluster, node, leader));
+    bool is_cut = leader != NODE_NONE && !cluster_can_talk(run->cluster, leader, node);
     return cluster_is_up(run->cluster, node) && !cluster_is_paused(run->cluster, node) && !is_cut &&
            !is_removed(run, node);
 }
