@@ -103,27 +103,44 @@ static void add_lines(struct table *table, const struct choice *choice, const st
     }
 }
 
-/* ---- Feeds ---- */
+/* ---- Places ---- */
 
-/* Designs with their data in the same places share a line. */
-static void print_data_places(const struct choice *choice, FILE *to) {
+/* Designs with the same places share a line. `places_of` returns "" for a design that needs none. */
+static void print_places(const struct choice *choice, const char *label, size_t indent,
+                         struct phrase (*places_of)(const struct choice *, const struct choice_row *), FILE *to) {
     for (uint32_t i = 0; i < choice->row_count; i++) {
-        const char *where = choice->rows[i].data_places.text;
+        const struct phrase places = places_of(choice, &choice->rows[i]);
         uint64_t designs = 0;
         for (uint32_t other = 0; other < choice->row_count; other++) {
-            designs |= (uint64_t)(strcmp(choice->rows[other].data_places.text, where) == 0) << other;
+            designs |= (uint64_t)(strcmp(places_of(choice, &choice->rows[other]).text, places.text) == 0) << other;
         }
-        if (where[0] != '\0' && (uint32_t)__builtin_ctzll(designs) == i) {
+        if (places.text[0] != '\0' && (uint32_t)__builtin_ctzll(designs) == i) {
             const bool are_all = (uint32_t)__builtin_popcountll(designs) == choice->row_count;
+            const struct phrase whose = phrase_of(" of %s", best_numbers(choice, designs).text);
             struct text line = {0};
-            text_add(&line, "data%s%s: %s", are_all ? "" : " of ", are_all ? "" : best_numbers(choice, designs).text,
-                     where);
-            fprintf(to, "  ");
-            report_wrapped(to, line.bytes, 2, 4);
+            text_add(&line, "%s%s: %s", label, are_all ? "" : whose.text, places.text);
+            fprintf(to, "%*s", (int)indent, "");
+            report_wrapped(to, line.bytes, indent, indent + 2);
             text_free(&line);
         }
     }
 }
+
+/* A feed's own nodes are not among those of its row. */
+static struct phrase node_places(const struct choice *choice, const struct choice_row *row) {
+    return row->data_places.text[0] == '\0' ? choice_node_places(choice, row) : (struct phrase){""};
+}
+
+static struct phrase data_places(const struct choice *choice, const struct choice_row *row) {
+    (void)choice;
+    return row->data_places;
+}
+
+void report_node_places(const struct choice *choice, FILE *to) {
+    print_places(choice, "Nodes", 0, node_places, to);
+}
+
+/* ---- Feeds ---- */
 
 static void print_fan_out(const struct choice *choice, FILE *to) {
     enum { MOST_NAMED = 4 };
@@ -151,7 +168,7 @@ static void print_fan_out(const struct choice *choice, FILE *to) {
     }
     print_heading(choice->period_count > 1 ? "Fan-out, normally" : "Fan-out", to);
     table_print(&table, 2, to);
-    print_data_places(choice, to);
+    print_places(choice, "data", 2, data_places, to);
 }
 
 /* ---- Tables ---- */

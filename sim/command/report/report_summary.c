@@ -47,9 +47,8 @@ static void print_other_shares(const struct run *run, FILE *to) {
 
 void report_summary(const struct run *run, const struct report_style *style, FILE *to) {
     struct choice *choice = choice_of_run(run, style->account);
-    const struct phrase places = choice_node_places(choice, &choice->rows[0]);
-    if (run->scenario->designs.is_placed && choice->rows[0].data_places.text[0] == '\0' && places.text[0] != '\0') {
-        report_wrapped(to, phrase_of("Nodes: %s", places.text).text, 0, 2);
+    if (run->scenario->designs.is_placed) {
+        report_node_places(choice, to);
     }
     if (report_has_service(choice)) {
         report_service(choice, to);

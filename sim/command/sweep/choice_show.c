@@ -77,26 +77,6 @@ static void print_paragraph(const char *text) {
     }
 }
 
-/* Designs with the same places share a line. A feed's own nodes are not among those of its row. */
-static void print_places(const struct choice *choice) {
-    uint64_t told = 0;
-    for (uint32_t i = 0; i < choice->row_count; i++) {
-        const struct choice_row *row = &choice->rows[i];
-        const struct phrase places = choice_node_places(choice, row);
-        if ((told >> i & 1) != 0 || places.text[0] == '\0' || row->data_places.text[0] != '\0') {
-            continue;
-        }
-        uint64_t same = 0;
-        for (uint32_t other = i; other < choice->row_count; other++) {
-            same |= (uint64_t)(memcmp(choice->rows[other].nodes, row->nodes, sizeof row->nodes) == 0) << other;
-        }
-        told |= same;
-        const bool is_of_all = (uint32_t)__builtin_popcountll(same) == choice->row_count;
-        const struct phrase whose = phrase_of(" of %s", best_numbers(choice, same).text);
-        report_wrapped(stdout, phrase_of("Nodes%s: %s", is_of_all ? "" : whose.text, places.text).text, 0, 2);
-    }
-}
-
 void choice_print(const struct choice *choice, bool is_verbose) {
     print_paragraph(choice->finding.text);
     print_paragraph(choice->remark.text);
@@ -109,7 +89,7 @@ void choice_print(const struct choice *choice, bool is_verbose) {
     }
     const bool has_details = is_verbose || choice->rows[0].setup.text[0] != '\0'; /* a search always has them */
     if (report_has_service(choice) && !has_details) {
-        print_places(choice);
+        report_node_places(choice, stdout);
     }
     for (uint32_t period = 0; period < choice->period_count && report_has_service(choice); period++) {
         report_period(choice, period, stdout);

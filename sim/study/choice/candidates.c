@@ -223,11 +223,15 @@ struct phrase candidate_places(const struct search_problem *problem, const struc
     }
     const struct network_config *network = &problem->sample->network;
     struct phrase words = phrase_of("%u node%s:", candidate->variant->nodes, candidate->variant->nodes > 1 ? "s" : "");
+    bool needs_counts = false;
+    for (uint32_t node = 0; node < candidate->variant->nodes; node++) {
+        needs_counts = needs_counts || candidate_nodes_in(problem, candidate, candidate->regions[node]) > 1;
+    }
     for (uint32_t node = 0; node < candidate->variant->nodes; node++) {
         const uint32_t region = candidate->regions[node], count = candidate_nodes_in(problem, candidate, region);
         if (is_first_in_region(candidate, node)) {
             words = phrase_of("%s%s %s%s%s", words.text, node > 0 ? "," : "",
-                              count > 1 ? phrase_of("%u in ", count).text : "", region_place(network, region),
+                              needs_counts ? phrase_of("%u in ", count).text : "", region_place(network, region),
                               node == 0 && candidate->variant->has_leader ? " (leader)" : "");
         }
     }
