@@ -198,6 +198,10 @@ struct scenario *candidate_cut(const struct search_problem *problem, const struc
     }
     struct scenario *cut = derive_read(design, root, NULL);
     cJSON_Delete(root);
+    if (cut != NULL) {
+        cut->allowed = problem->sample->allowed;
+        cut->denied = problem->sample->denied;
+    }
     return cut;
 }
 

@@ -145,15 +145,32 @@ enum trial_kind {
     TRIAL_SHOWN /* it also fills the table */
 };
 
+/* An account takes time, so a run has one only if it is shown, or if its findings can fail it. */
+static struct run *execute(const struct search_problem *problem, const struct scenario *scenario, enum trial_kind kind,
+                           struct run_account *account) {
+    const struct run_options options = {.is_one_of_many = true};
+    if (kind == TRIAL_SHOWN || scenario->denied.count > 0) {
+        return account_execute_compared(scenario, &options, &problem->setting, account);
+    }
+    return run_execute(scenario, &options);
+}
+
+static struct phrase denied_words(const struct findings *findings) {
+    assert(findings->count > 0 && findings->items[0].level == FINDING_FAILURE);
+    struct text sentence = {0};
+    finding_add_sentence(&findings->items[0], 1, &sentence);
+    const struct phrase words = phrase_of("%s", sentence.bytes);
+    text_free(&sentence);
+    return words;
+}
+
 /* Frees the scenario, and returns how far the run misses its expectations. */
 static double run_once(const struct search_problem *problem, struct scenario *scenario, uint64_t seed,
                        enum trial_kind kind, struct trial_result *result, struct run_figures *figures) {
     assert(scenario != NULL); /* its variant is valid, and a placement cannot change that */
     scenario->seed = seed;
     const bool with_label = kind == TRIAL_SHOWN;
-    const struct run_options options = {.is_one_of_many = true};
-    struct run *run = with_label ? account_execute_compared(scenario, &options, &problem->setting, &figures->account)
-                                 : run_execute(scenario, &options);
+    struct run *run = execute(problem, scenario, kind, &figures->account);
     const struct expectation *hollow = find_hollow_goal(problem, run);
     const bool misses_nothing = run->verdict == VERDICT_HOLDS || lack_of_run(run) != NULL; /* it has no goals */
     double miss = (misses_nothing ? 0 : miss_of(run)) + (hollow != NULL);
@@ -162,6 +179,9 @@ static double run_once(const struct search_problem *problem, struct scenario *sc
         result->missed_goals |= (uint64_t)(run->expectations[i].verdict != VERDICT_HOLDS) << i;
     }
     run_figures_measure(run, &problem->setting, with_label, figures);
+    if (run->verdict == VERDICT_VIOLATED && figures->failure.text[0] == '\0' && scenario->denied.count > 0) {
+        figures->failure = denied_words(&figures->account.findings);
+    }
     if (hollow != NULL && run->verdict == VERDICT_HOLDS) {
         figures->failure = phrase_of("%s holds only because all its requests fail during a fault", hollow->subject);
     }
@@ -306,7 +326,8 @@ void trial_cuts(const struct search_problem *problem, const struct candidate *ca
     for (uint32_t i = 0; i < cuts.count && result->miss == 0; i++) {
         const uint32_t cut = cuts.items[i];
         const bool has_clients = region_set_find(&problem->cuts, cut) < problem->cuts.count;
-        if (candidate_nodes_in(problem, candidate, cut) == 0) { /* only its own clients notice */
+        const bool may_be_denied = has_clients && problem->sample->denied.count > 0;
+        if (candidate_nodes_in(problem, candidate, cut) == 0 && !may_be_denied) { /* only its own clients notice */
             served += has_clients ? 1 - search_region_share(problem, cut) : 0;
             result->most_lost = fmax(result->most_lost, search_region_share(problem, cut));
         } else if (has_clients || problem->failover > 0) {
@@ -334,7 +355,6 @@ struct scenario *trial_shown_scenario(const struct search_problem *problem, cons
     struct scenario *cut = candidate_cut(problem, design, problem->cuts.items[0]);
     assert(cut != NULL); /* a cut cannot make a valid design invalid */
     cut->goals_from = problem->sample;
-    cut->allowed = problem->sample->allowed;
     scenario_free(design);
     return cut;
 }
