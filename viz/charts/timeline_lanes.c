@@ -158,9 +158,8 @@ void timeline_draw_phases(const struct timeline *line, struct rect row) {
 /* Includes the term if there is room for both. */
 static void name_leader(const struct timeline *line, struct rect bar, const char *name, const struct leadership *led) {
     const struct facts *facts = line->facts;
-    const uint32_t region = led->leader < facts->node_count ? facts->nodes[led->leader].region : CONFIG_NO_REGION;
     const struct phrase who =
-        region < facts->region_count ? phrase_of("%s in %s", name, facts->regions[region]) : phrase_of("%s", name);
+        led->leader < facts->node_count ? fact_node_words(facts, led->leader) : phrase_of("%s", name);
     const struct phrase whole =
         phrase_of("%s, %s %llu", who.text, fact_round_name(facts, led->leader), (unsigned long long)led->term);
     const char *const texts[] = {whole.text, who.text, name};

@@ -57,7 +57,7 @@ static void describe_target(const struct race *race, const struct canvas_target 
         [RACE_INSIDE] = "Look inside: show or hide the logs and replicas of both designs",
         [RACE_PLAYER] = "Full player: all messages of this design, and the space-time diagram",
         [RACE_PLAY] = "Play or pause",
-        [RACE_TIMELINE] = "Go to another moment. The bars count requests when they end"};
+        [RACE_TIMELINE] = "Go to another moment. The bars count requests when they begin"};
     const uint32_t side = (uint32_t)target->at, which = (uint32_t)target->until;
     const struct map_place *all = race->map->places;
     switch (target->node) {

@@ -61,6 +61,14 @@ static void take(struct view *view, struct rect box) {
     }
 }
 
+static double overlap_with_places(const struct view *view, struct rect box) {
+    double area = 0;
+    for (uint32_t place = 0; place < view->map->count; place++) {
+        area += overlap(box, box_of(view, place));
+    }
+    return area;
+}
+
 /* Moves a pill into the map, and as little as possible off the places and the other pills. */
 static struct rect find_room(struct view *view, struct rect wanted) {
     static const struct point moves[] = {{0, 0},      {-0.2, 0},  {0.2, 0},     {-0.4, 0},   {0.4, 0},  {0, 1.1},
@@ -73,10 +81,7 @@ static struct rect find_room(struct view *view, struct rect wanted) {
         struct rect box = wanted;
         box.x = fmax(fmin(box.x + moves[i].x * box.width, area.x + area.width - box.width), area.x);
         box.y = fmax(fmin(box.y + moves[i].y * box.height, area.y + area.height - box.height), area.y);
-        double cost = 0;
-        for (uint32_t k = 0; k < view->map->count; k++) {
-            cost += overlap(box, box_of(view, k));
-        }
+        double cost = overlap_with_places(view, box);
         for (uint32_t k = 0; k < view->taken_count; k++) {
             cost += 2 * overlap(box, view->taken[k]);
         }
@@ -128,10 +133,7 @@ static void draw_link(struct view *view, uint32_t a, uint32_t b) {
 
 /* How much of a label at this place would hide something, or be hidden; more than 1: too much. */
 static double label_trouble(const struct view *view, struct rect box) {
-    double covered = 0, trouble = 0;
-    for (uint32_t i = 0; i < view->map->count; i++) {
-        covered += overlap(box, box_of(view, i));
-    }
+    double covered = overlap_with_places(view, box), trouble = 0;
     for (uint32_t i = 0; i < view->taken_count; i++) {
         covered += 3 * overlap(box, view->taken[i]);
     }
@@ -360,6 +362,7 @@ static void draw_messages(struct view *view, const struct race_request *newest) 
 /* ---- Elections ---- */
 
 static void draw_election_message(struct view *view, const struct election_message *it) {
+    enum { STEPS = 24 };
     static const struct {
         const char *text;
         enum ink ink;
@@ -367,13 +370,22 @@ static void draw_election_message(struct view *view, const struct election_messa
                  [ELECTION_GRANTS] = {"yes", INK_GREEN},
                  [ELECTION_REFUSES] = {"no", INK_VERMILION},
                  [ELECTION_HANDS_OVER] = {"take over", INK_TEXT}};
-    struct point at = draw_if_lost(view, &it->message, false);
-    if (!isnan(at.x)) { /* questions pass above a round trip's label, and answers below it */
-        const bool is_answer = it->part == ELECTION_GRANTS || it->part == ELECTION_REFUSES;
-        canvas_circle(view->canvas, at.x, at.y, 4, pen_fill(looks[it->part].ink, 1));
-        at.y += is_answer ? 21 : -21;
-        const struct rect box = race_pill_box(view->canvas, at, TYPE_SMALL_STRONG, looks[it->part].text);
-        race_pill(view->canvas, box, TYPE_SMALL_STRONG, looks[it->part].ink, looks[it->part].text);
+    const struct point at = draw_if_lost(view, &it->message, false);
+    if (isnan(at.x)) {
+        return;
+    }
+    canvas_circle(view->canvas, at.x, at.y, 4, pen_fill(looks[it->part].ink, 1));
+    /* Questions pass above a round trip's label, and answers below it. Near a place, the text stays out on the link. */
+    const bool is_answer = it->part == ELECTION_GRANTS || it->part == ELECTION_REFUSES;
+    const double gone = share_gone(view, &it->message), middle = share_at_end(view, &it->message) / 2;
+    for (int step = 0; step <= STEPS; step++) {
+        struct point spot = along_message(view, &it->message, gone + (middle - gone) * step / STEPS);
+        spot.y += is_answer ? 21 : -21;
+        const struct rect box = race_pill_box(view->canvas, spot, TYPE_SMALL_STRONG, looks[it->part].text);
+        if (overlap_with_places(view, box) == 0 || step == STEPS) {
+            race_pill(view->canvas, box, TYPE_SMALL_STRONG, looks[it->part].ink, looks[it->part].text);
+            return;
+        }
     }
 }
 
@@ -386,7 +398,23 @@ static void draw_election_messages(struct view *view) {
     }
 }
 
-/* The count stands above its candidate's place. A winner keeps it for a while. */
+static void draw_above_node(struct view *view, node_id node, enum ink ink, const char *text) {
+    const struct rect own = box_of(view, view->map->place_of[view->side][node]);
+    const struct point above = {own.x + own.width / 2, own.y - 12};
+    race_pill(view->canvas, find_room(view, race_pill_box(view->canvas, above, TYPE_SMALL_STRONG, text)),
+              TYPE_SMALL_STRONG, ink, text);
+}
+
+static void draw_step_downs(struct view *view) {
+    for (node_id node = 0; node < view->own->scenario->node_count; node++) {
+        const struct phrase words = race_step_down_words(view->race, view->side, node);
+        if (words.text[0] != '\0') {
+            draw_above_node(view, node, INK_TEXT, words.text);
+        }
+    }
+}
+
+/* A winner keeps its count for a while. */
 static void draw_counts(struct view *view) {
     const struct elections *elections = &view->own->recording->elections;
     for (uint32_t i = 0; i < elections->count; i++) {
@@ -398,10 +426,7 @@ static void draw_counts(struct view *view) {
         const struct phrase count =
             phrase_of("%s: %u of %u %s", race_place_label(view->race, view->side, it->candidate),
                       campaign_count(it, has_won ? it->ended : view->now), it->needed, it->wanted);
-        const struct rect own = box_of(view, view->map->place_of[view->side][it->candidate]);
-        const struct point above = {own.x + own.width / 2, own.y - 12};
-        race_pill(view->canvas, find_room(view, race_pill_box(view->canvas, above, TYPE_SMALL_STRONG, count.text)),
-                  TYPE_SMALL_STRONG, has_won ? INK_GREEN : INK_TEXT, count.text);
+        draw_above_node(view, it->candidate, has_won ? INK_GREEN : INK_TEXT, count.text);
     }
 }
 
@@ -552,6 +577,7 @@ void map_draw(struct canvas *canvas, const struct race *race, uint32_t side) {
         draw_node(&view, node);
     }
     draw_warning(&view);
+    draw_step_downs(&view);
     draw_counts(&view);
     draw_fan_out(&view);
     for (uint32_t place = 0; place < view.map->count; place++) {

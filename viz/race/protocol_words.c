@@ -139,12 +139,76 @@ struct phrase race_campaign_words(const struct race *race, uint32_t side) {
         if (is_open) {
             const struct phrase aim = it->is_trial ? phrase_of("to see whether it could win")
                                                    : phrase_of("in %s", round_words(race, side, it).text);
-            return phrase_of("%s asks for %s %s. It has %u of the %u that it needs.",
-                             node_words(race, side, it->candidate).text, it->wanted, aim.text, campaign_count(it, now),
-                             it->needed);
+            struct phrase who = node_words(race, side, it->candidate);
+            if (it->handed_over_by != NODE_NONE) {
+                who =
+                    phrase_of("%s hands over to %s, which", node_words(race, side, it->handed_over_by).text, who.text);
+            }
+            return phrase_of("%s asks for %s %s. It has %u of the %u that it needs.", who.text, it->wanted, aim.text,
+                             campaign_count(it, now), it->needed);
         }
     }
     return (struct phrase){""};
+}
+
+/* ---- Too few nodes ---- */
+
+/* The running nodes of its system that a node can talk to, with itself; 0: it does not run. */
+static uint32_t reach_of(const struct side *side, node_id node, sim_time at) {
+    const struct system_config *system = node_system(side->scenario, node);
+    struct node_state states[RACE_MOST_NODES];
+    uint32_t count = 0;
+    recording_states(side->recording, at, states);
+    if (!states[node].is_up || states[node].is_paused) {
+        return 0;
+    }
+    for (node_id other = system->first_node; other < system->first_node + system->nodes; other++) {
+        count += states[other].is_up && !states[other].is_paused && !race_is_cut_at(side, at, node, other);
+    }
+    return count;
+}
+
+struct phrase race_shortage_words(const struct race *race, uint32_t side, sim_time at) {
+    const struct side *it = &race->sides[side];
+    const struct campaign *last = race_last_victory(it, at);
+    if (last == NULL) {
+        return (struct phrase){""};
+    }
+    const struct system_config *system = node_system(it->scenario, last->candidate);
+    uint32_t most = 0;
+    for (node_id node = system->first_node; node < system->first_node + system->nodes; node++) {
+        const uint32_t reach = reach_of(it, node, at);
+        most = reach > most ? reach : most;
+    }
+    if (most == 0 || most >= last->needed) {
+        return (struct phrase){""};
+    }
+    return phrase_of("An election needs %u %s, but no node can get more than %u. ", last->needed, last->wanted, most);
+}
+
+struct phrase race_step_down_words(const struct race *race, uint32_t side, node_id node) {
+    const struct side *it = &race->sides[side];
+    const struct recording *recording = it->recording;
+    const uint32_t majority = node_system(it->scenario, node)->nodes / 2 + 1;
+    sim_time stepped_down = -1;
+    bool leads = false;
+    for (uint32_t i = 0; i < recording->state_count && recording->states[i].since <= race_now(race); i++) {
+        const struct node_state *state = &recording->states[i];
+        if (state->node != node) {
+            continue;
+        }
+        if (!state->is_up || state->role == ROLE_LEADER) {
+            stepped_down = -1;
+        } else if (leads) {
+            stepped_down = state->since;
+        }
+        leads = state->is_up && state->role == ROLE_LEADER;
+    }
+    if (stepped_down < 0 || reach_of(it, node, stepped_down) >= majority ||
+        reach_of(it, node, race_now(race)) >= majority) {
+        return (struct phrase){""};
+    }
+    return phrase_of("%s stepped down: no majority", node_words(race, side, node).text);
 }
 
 /* ---- Overwritten writes ---- */

@@ -198,6 +198,7 @@ struct phrase race_plain_words(const char *meaning); /* of a setting, without it
 const char *race_place_label(const struct race *race, uint32_t side, node_id endpoint);
 sim_time race_next_election(const struct side *side, sim_time after); /* SIM_NEVER: no node becomes leader */
 bool race_is_feed(const struct race *race);
+bool race_is_cut_at(const struct side *side, sim_time at, node_id one, node_id other);
 /* Whether the fault cuts the endpoint off, together with the nodes that it hits. */
 bool race_is_behind_wall(const struct race *race, uint32_t side, const struct race_fault *fault, node_id endpoint);
 
@@ -209,6 +210,10 @@ const struct campaign *race_last_victory(const struct side *side, sim_time at); 
 /* Why this node has won. Campaigns before `since` do not count as its rivals. */
 struct phrase race_victory_words(const struct race *race, uint32_t side, const struct campaign *won, sim_time since);
 struct phrase race_campaign_words(const struct race *race, uint32_t side); /* "": no election is being decided */
+/* A sentence and a space, if no node reaches enough others to win an election; otherwise "". */
+struct phrase race_shortage_words(const struct race *race, uint32_t side, sim_time at);
+/* For a leader that has stepped down without a majority, and still has none; otherwise "". */
+struct phrase race_step_down_words(const struct race *race, uint32_t side, node_id node);
 
 /* An acknowledged write from the time of a partition, which the last node drops after it has healed. */
 struct overwrite {

@@ -105,7 +105,7 @@ struct phrase race_fault_words(const struct race *race, uint32_t side, const str
     return phrase_of("%s node in %s is %s", (hit & spared) != 0 ? "A" : "The", list_places(race, hit).text, state);
 }
 
-static bool is_cut_at(const struct side *side, sim_time at, node_id one, node_id other) {
+bool race_is_cut_at(const struct side *side, sim_time at, node_id one, node_id other) {
     for (uint32_t i = 0; i < side->recording->fault_count; i++) {
         const struct race_fault *fault = &side->recording->faults[i];
         if (race_fault_is_active(fault, at) && race_fault_cuts(fault, side->scenario->node_count, one, other)) {
@@ -361,8 +361,8 @@ static struct phrase loss_words(const struct race *race, uint32_t side, const st
         struct node_state states[RACE_MOST_NODES];
         const uint32_t place = 1u << race->map->place_of[side][message->to];
         recording_states(it->recording, message->ends, states);
-        if (message->is_lost && (is_cut_at(it, message->sent, message->from, message->to) ||
-                                 is_cut_at(it, message->ends, message->from, message->to))) {
+        if (message->is_lost && (race_is_cut_at(it, message->sent, message->from, message->to) ||
+                                 race_is_cut_at(it, message->ends, message->from, message->to))) {
             cut |= place;
         } else if (message->to < it->scenario->node_count &&
                    (!states[message->to].is_up || states[message->to].is_paused)) {
@@ -387,9 +387,9 @@ static struct phrase leader_trouble(const struct race *race, uint32_t side, cons
     recording_states(it->recording, at, states);
     const uint32_t leaders = leader_count(it, states, &leader);
     if (leaders == 0 && is_led(it)) {
-        return phrase_of("No node leads. ");
+        return phrase_of("No node leads. %s", race_shortage_words(race, side, at).text);
     }
-    if (leaders == 1 && is_cut_at(it, at, request->client, leader)) {
+    if (leaders == 1 && race_is_cut_at(it, at, request->client, leader)) {
         return phrase_of("It cannot reach %s. ", end_words(race, side, states, leader).text);
     }
     return (struct phrase){""};
@@ -457,6 +457,10 @@ static struct phrase state_words(const struct race *race, uint32_t side) {
     const uint32_t leaders = leader_count(it, states, &leader);
     if (!is_led(it)) {
         return phrase_of("%s", race_is_feed(race) ? "" : "This design has no leader. ");
+    }
+    const struct phrase shortage = race_shortage_words(race, side, race_now(race));
+    if (leaders == 0 && shortage.text[0] != '\0') {
+        return phrase_of("No node leads. %s", shortage.text);
     }
     const sim_time elected = race_next_election(it, race_now(race));
     bool is_counting = false;

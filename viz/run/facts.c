@@ -17,6 +17,7 @@
 #include "viz/run/fact_sides.h"
 #include "viz/run/request_marks.h"
 
+#include <assert.h>
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -542,6 +543,15 @@ const char *fact_fault_label(const struct fact_fault *fault) {
 
 bool fact_is_moment(const struct fact_fault *fault) {
     return fault->until <= fault->from;
+}
+
+struct phrase fact_node_words(const struct facts *facts, node_id node) {
+    assert(node < facts->node_count);
+    const struct fact_node *it = &facts->nodes[node];
+    if (it->region >= facts->region_count) {
+        return phrase_of("%s", it->name);
+    }
+    return phrase_of("%s in %s", it->name, facts->regions[it->region]);
 }
 
 const char *fact_round_name(const struct facts *facts, node_id node) {

@@ -170,6 +170,7 @@ void facts_free(struct facts *facts);
 /* ---- Shared by several charts ---- */
 
 double fact_seconds(sim_time time);
+struct phrase fact_node_words(const struct facts *facts, node_id node); /* "store/1 in Virginia", or "store/1" */
 const char *fact_round_name(const struct facts *facts, node_id node);
 
 /* Groups of operations with their own colours: those that only read, those that change data, and the requests to each

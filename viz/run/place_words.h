@@ -6,6 +6,7 @@
 #include "viz/run/facts.h"
 
 void place_words_replace(const struct facts *facts, char *text, size_t size);
+/* A line about one node also gets the place of that node. */
 void place_words_in_story(const struct facts *facts, struct story_line *lines, uint32_t count);
 void place_words_in_facts(struct facts *facts); /* in its story, and in the words of its faults */
 

@@ -60,13 +60,12 @@ void node_page_draw(struct canvas *canvas, const struct player *player, struct r
                     const struct moment_node *node, const struct trace_slice *slice) {
     struct happening events[MOST_EVENTS + MOST_EVENTS / 2];
     double y = area.y;
-    char head[160];
-    snprintf(head, sizeof head, "%s: %s", player->loaded->facts->nodes[player->node].name,
-             !node->look.is_up              ? "down"
-             : node->look.is_paused         ? "paused"
-             : node->look.role == ROLE_NONE ? "up"
-                                            : cluster_role_name(node->look.role));
-    canvas_text_within(canvas, area.x, y, area.width, ANCHOR_START, TYPE_BODY, INK_FAINT, head);
+    const char *state = !node->look.is_up              ? "down"
+                        : node->look.is_paused         ? "paused"
+                        : node->look.role == ROLE_NONE ? "up"
+                                                       : cluster_role_name(node->look.role);
+    const struct phrase head = phrase_of("%s: %s", fact_node_words(player->loaded->facts, player->node).text, state);
+    canvas_text_within(canvas, area.x, y, area.width, ANCHOR_START, TYPE_BODY, INK_FAINT, head.text);
     y = draw_state(canvas, player, area, y + LINE + 2) + 12;
     canvas_text_within(canvas, area.x, y, area.width, ANCHOR_START, TYPE_STRONG, INK_TEXT, "Last events");
     y += LINE + 2;

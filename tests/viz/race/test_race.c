@@ -396,6 +396,48 @@ START_TEST(an_election_is_counted_and_explained) {
 }
 END_TEST
 
+/* Three nodes need two votes. Cut in three, each has only its own. */
+START_TEST(the_map_says_why_no_node_leads) {
+    struct user *user =
+        open_race(_i == 0 ? STORES(THREE_REGIONS, RAFT_AND_QUORUMS) : STORES(THREE_REGIONS, PAXOS_AND_LEADER));
+    const struct rect map = user->race->layout.sides[0].map;
+    ck_assert(!shows(user, map, "stepped down"));
+    choose(user, "Cut off or remove Virginia", "Cut off Virginia");
+    ck_assert(shows(user, map, "Virginia stepped down: no majority"));
+    ck_assert(!shows(user, map, "Tokyo stepped down") && !shows(user, map, "Frankfurt stepped down"));
+    expect_unsaid(user, "An election needs");
+    choose(user, "Cut off or remove Tokyo", "Cut off Tokyo");
+    expect_said(user, _i == 0 ? "A: Tokyo is cut off. Virginia is cut off. No node leads. An election needs 2 votes, "
+                                "but no node can get more than 1."
+                              : "An election needs 2 promises, but no node can get more than 1.");
+    race_undo(user->race);
+    draw(user);
+    press(user, "Heal");
+    rest(user);
+    ck_assert(!shows(user, map, "stepped down"));
+    close_race(user);
+}
+END_TEST
+
+/* Nothing covers the text of a vote, from the moment that it leaves until it arrives. */
+START_TEST(a_vote_stays_clear_of_the_places) {
+    struct user *user = open_race(STORES(THREE_REGIONS, RAFT_AND_QUORUMS));
+    choose(user, "Cut off or remove Virginia", "Cut off Virginia");
+    const struct campaign *won = race_last_victory(&user->race->sides[0], race_now(user->race));
+    const struct race_message *vote = &won->messages[won->message_count - 1].message;
+    for (sim_time step = 0; step < 10; step++) {
+        go_to(user, vote->sent + (vote->ends - vote->sent) * step / 10);
+        const struct rect map = user->race->layout.sides[0].map;
+        ck_assert(shows(user, map, "yes"));
+        for (uint32_t place = 0; place < user->race->map->count; place++) {
+            const struct rect box = user->race->map->places[place].box;
+            ck_assert(!shows(user, (struct rect){map.x + box.x, map.y + box.y, box.width, box.height}, "yes"));
+        }
+    }
+    close_race(user);
+}
+END_TEST
+
 /* With this seed, a node in Frankfurt and that in Tokyo ask at nearly the same time. */
 START_TEST(a_winner_that_outbids_a_rival_says_so) {
     struct user *user = open_race(race_usual_scenario);
@@ -494,6 +536,7 @@ START_TEST(the_player_has_the_numbers_names_and_clicks_of_the_race) {
     ck_assert(shows(user, player_target(user, TARGET_NODE, VIRGINIA)->rect, "2"));
     ck_assert(shows(user, player_target(user, TARGET_NODE, FRANKFURT)->rect, "1"));
     ck_assert(shows(user, (struct rect){480, 100, 500, 300}, "Frankfurt")); /* a row beside the map */
+    ck_assert(shows(user, all, "store/2 in Frankfurt is cut off"));
     click_in_player(user, TARGET_USER, TOKYO);
     ck_assert(shows(user, all, "Write from Tokyo") && !shows(user, all, "Crash"));
     click_in_player(user, TARGET_ITEM, PLAYER_WRITE);
@@ -515,6 +558,7 @@ START_TEST(the_clock_rests_after_a_handover_and_a_request_does_not_hide_it) {
     ck_assert_uint_ne(won->handed_over_by, NODE_NONE);
     ck_assert_int_ge(race_now(user->race), won->ended + SCORED_TIME);
     go_to(user, won->ended - 20 * SIM_MILLISECOND);
+    expect_said(user, "Tokyo hands over to Frankfurt, which asks for votes in term 3.");
     choose(user, "Write or read from Tokyo", "Write 1");
     expect_said(user, "The leader moved to Frankfurt");
     ck_assert(shows(user, user->race->layout.sides[0].map, "write or read")); /* for the other users */
@@ -636,6 +680,8 @@ static Suite *make_suite(void) {
     tcase_add_test(cases, writes_that_hang_do_not_look_healthy);
     tcase_add_test(cases, the_clock_rests_after_the_election);
     tcase_add_loop_test(cases, an_election_is_counted_and_explained, 0, 3);
+    tcase_add_loop_test(cases, the_map_says_why_no_node_leads, 0, 2);
+    tcase_add_test(cases, a_vote_stays_clear_of_the_places);
     tcase_add_test(cases, a_winner_that_outbids_a_rival_says_so);
     tcase_add_loop_test(cases, a_write_is_called_overwritten_only_if_its_successor_never_saw_it, 0, 2);
     tcase_add_loop_test(cases, looking_inside_keeps_the_clock_and_marks_the_write, 0, 2);
