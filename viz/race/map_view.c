@@ -81,7 +81,8 @@ static struct rect find_room(struct view *view, struct rect wanted) {
         struct rect box = wanted;
         box.x = fmax(fmin(box.x + moves[i].x * box.width, area.x + area.width - box.width), area.x);
         box.y = fmax(fmin(box.y + moves[i].y * box.height, area.y + area.height - box.height), area.y);
-        double cost = overlap_with_places(view, box);
+        /* A place's box has a margin, so touching it is no reason to move far away. */
+        double cost = overlap_with_places(view, (struct rect){box.x, box.y + 3, box.width, box.height - 6});
         for (uint32_t k = 0; k < view->taken_count; k++) {
             cost += 2 * overlap(box, view->taken[k]);
         }
