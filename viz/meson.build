@@ -113,6 +113,7 @@ viz_sources = [
   'race/protocol_words.c',
   'race/race.c',
   'race/recording.c',
+  'race/room.c',
   'race/scenario_text.c',
   'race/scores.c',
   'race/wall.c',

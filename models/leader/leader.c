@@ -167,7 +167,7 @@ static void mark_log(const struct leader_node *ld, struct inspector *to) {
         to->mark(to, &(struct stage_mark){.kind = STAGE_CELL,
                                           .text = text,
                                           .title = "Logs",
-                                          .legend = "number: the entry's epoch · hollow: not known to be committed",
+                                          .legend = "number: the entry's term · hollow: not known to be committed",
                                           .index = index,
                                           .members = probe_hash(entry->epoch, leader_entry_hash(entry)),
                                           .colour = entry->epoch,
@@ -183,7 +183,7 @@ static void mark_stage(const struct leader_node *ld, struct inspector *to) {
     to->mark(to, &(struct stage_mark){.kind = STAGE_BADGE,
                                       .text = text,
                                       .note = note_of(ld),
-                                      .legend = "number: epoch",
+                                      .legend = "number: term",
                                       .colour = ld->epoch,
                                       .is_hollow = ld->role != LEADER_LEADER});
     to->mark(to, &(struct stage_mark){.kind = STAGE_COUNTDOWN,

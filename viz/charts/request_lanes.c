@@ -224,7 +224,14 @@ static struct fact_outcomes *count_outcomes(const struct drawing *it, const stru
         if (is_in(it, lane, mark)) {
             struct fact_outcomes *part =
                 &outcomes[(uint32_t)fmin(x_of(it->view, mark) / it->view->plot.width * count, count - 1)];
-            *(mark->outcome == MARK_SERVED ? &part->ok : &part->failed) += mark->weight > 0 ? mark->weight : 1;
+            const uint32_t weight = mark->weight > 0 ? mark->weight : 1;
+            if (mark->outcome != MARK_SERVED) {
+                part->failed += weight;
+            } else if (it->view->patience > 0 && (double)mark->took_s > fact_seconds(it->view->patience)) {
+                part->waited += weight;
+            } else {
+                part->ok += weight;
+            }
         }
     }
     return outcomes;
@@ -469,6 +476,12 @@ void request_lanes_key(struct canvas *canvas, struct rect line, const struct lan
     }
     add_entry(canvas, &line, has_bars ? SYMBOL_BOX : SYMBOL_CROSS, INK_VERMILION,
               canvas_first_fitting(canvas, fmax(line.width - 14, 60), TYPE_AXIS, unserved));
+    if (is_compact && view->patience > 0) {
+        const struct phrase whole = phrase_of("served, but took over %s", phrase_time(view->patience).text);
+        const char *const slow[] = {whole.text, "slow", NULL};
+        add_entry(canvas, &line, SYMBOL_BOX, INK_YELLOW,
+                  canvas_first_fitting(canvas, fmax(line.width - 14, 60), TYPE_AXIS, slow));
+    }
     if (is_dense && !is_compact) {
         add_entry(canvas, &line, SYMBOL_DOT, INK_PAPER, "a stronger colour means more requests");
     }

@@ -20,6 +20,7 @@ struct lanes_view {
     double name_room;     /* to the left of the plot; 0: no names */
     double figure_room;   /* to its right; 0: no figures */
     bool is_compact;      /* even if there is room */
+    sim_time patience;    /* a compact lane has no latencies, but is yellow where they are longer; 0: it never is */
 };
 
 void request_lanes_draw(struct canvas *canvas, const struct lanes_view *view);

@@ -2,11 +2,12 @@
 #include "sim/base/memory.h"
 #include "viz/charts/node_mark.h"
 #include "viz/race/race_internal.h"
+#include "viz/race/room.h"
 
 #include <math.h>
 #include <stdlib.h>
 
-enum { MOST_PILLS = 3 * MOST_PLACES };
+enum { MARGIN = 4, ANSWER_WIDTH = 112, ANSWER_DEPTH = 30 };
 
 struct view {
     struct canvas *canvas;
@@ -17,8 +18,7 @@ struct view {
     struct rect area;
     sim_time now;
     struct node_state states[RACE_MOST_NODES];
-    struct rect taken[MOST_PILLS]; /* by labels and answers */
-    uint32_t taken_count;
+    struct room room;
     double warning_height;
     const struct race_request *overwritten; /* or NULL */
 };
@@ -50,49 +50,30 @@ static struct rect around(struct point at, double radius) {
     return (struct rect){at.x - radius, at.y - radius, 2 * radius, 2 * radius};
 }
 
-static double overlap(struct rect a, struct rect b) {
-    return fmax(fmin(a.x + a.width, b.x + b.width) - fmax(a.x, b.x), 0) *
-           fmax(fmin(a.y + a.height, b.y + b.height) - fmax(a.y, b.y), 0);
-}
-
-static void take(struct view *view, struct rect box) {
-    if (view->taken_count < MOST_PILLS) {
-        view->taken[view->taken_count++] = box;
-    }
-}
-
-static double overlap_with_places(const struct view *view, struct rect box) {
-    double area = 0;
-    for (uint32_t place = 0; place < view->map->count; place++) {
-        area += overlap(box, box_of(view, place));
-    }
-    return area;
-}
-
-/* Moves a pill into the map, and as little as possible off the places and the other pills. */
-static struct rect find_room(struct view *view, struct rect wanted) {
-    static const struct point moves[] = {{0, 0},      {-0.2, 0},  {0.2, 0},     {-0.4, 0},   {0.4, 0},  {0, 1.1},
-                                         {-0.3, 1.1}, {0.3, 1.1}, {-0.7, -1.2}, {0.7, -1.2}, {0, 2.2},  {-0.7, 0},
-                                         {0.7, 0},    {0, 3.3},   {0, -2.2},    {1.2, 0},    {-1.2, 0}, {0, 4.4}};
+/* Labels may reach into the margin above the map, and into those above and below a place. */
+static void begin_room(struct view *view) {
     const struct rect area = view->area;
-    struct rect best = wanted;
-    double least = INFINITY;
-    for (size_t i = 0; i < sizeof moves / sizeof moves[0]; i++) {
-        struct rect box = wanted;
-        box.x = fmax(fmin(box.x + moves[i].x * box.width, area.x + area.width - box.width), area.x);
-        box.y = fmax(fmin(box.y + moves[i].y * box.height, area.y + area.height - box.height), area.y);
-        /* A place's box has a margin, so touching it is no reason to move far away. */
-        double cost = overlap_with_places(view, (struct rect){box.x, box.y + 3, box.width, box.height - 6});
-        for (uint32_t k = 0; k < view->taken_count; k++) {
-            cost += 2 * overlap(box, view->taken[k]);
-        }
-        if (cost < least) {
-            least = cost;
-            best = box;
-        }
+    view->room.area = (struct rect){area.x, area.y - MARGIN, area.width, area.height + MARGIN};
+    for (uint32_t place = 0; place < view->map->count; place++) {
+        const struct rect box = box_of(view, place);
+        room_take(&view->room, (struct rect){box.x, box.y + MARGIN, box.width, box.height - 2 * MARGIN});
     }
-    take(view, best);
-    return best;
+}
+
+static struct point nearest_in(struct rect box, struct point to) {
+    return (struct point){fmax(fmin(to.x, box.x + box.width), box.x), fmax(fmin(to.y, box.y + box.height), box.y)};
+}
+
+/* A pill that has to stand apart from its place is tied to it by a line. */
+static void draw_pill_of(struct view *view, uint32_t place, struct rect box, enum type_style style, enum ink ink,
+                         const char *text) {
+    const struct point from = {box.x + box.width / 2, box.y + box.height / 2};
+    const struct point to = nearest_in(box_of(view, place), from), edge = nearest_in(box, to);
+    if (hypot(edge.x - to.x, edge.y - to.y) > box.height / 2) {
+        canvas_line(view->canvas, from.x, from.y, to.x, to.y, pen_line(ink, 1));
+    }
+    race_pill(view->canvas, box, style, ink, text);
+    room_take(&view->room, box);
 }
 
 /* ---- Links ---- */
@@ -134,16 +115,19 @@ static void draw_link(struct view *view, uint32_t a, uint32_t b) {
 
 /* How much of a label at this place would hide something, or be hidden; more than 1: too much. */
 static double label_trouble(const struct view *view, struct rect box) {
-    double covered = overlap_with_places(view, box), trouble = 0;
-    for (uint32_t i = 0; i < view->taken_count; i++) {
-        covered += 3 * overlap(box, view->taken[i]);
+    double trouble = 0;
+    for (uint32_t place = 0; place < view->map->count; place++) { /* it would push an answer away from its user */
+        const struct rect own = box_of(view, place);
+        const struct rect answer = {own.x + (own.width - ANSWER_WIDTH) / 2, own.y + own.height, ANSWER_WIDTH,
+                                    ANSWER_DEPTH};
+        trouble = view->map->places[place].clients[view->side] > 0 && rect_overlaps(box, answer) ? 0.3 : trouble;
     }
     for (int i = 0; i <= 4; i++) {
         const struct canvas_target *below =
             canvas_target_at(view->canvas, box.x + box.width * i / 4, box.y + box.height / 2);
         trouble = below != NULL && below->node == RACE_WALL ? 0.5 : trouble;
     }
-    return trouble + 4 * covered / (box.width * box.height);
+    return trouble + 8 * room_covered(&view->room, box) / (box.width * box.height);
 }
 
 /* It moves along its link to get out of a wall's way. */
@@ -164,7 +148,7 @@ static void draw_round_trip(struct view *view, uint32_t a, uint32_t b) {
     if (least <= 1) {
         race_pill(view->canvas, box, TYPE_AXIS, INK_FAINT, time.text);
         race_target(view->canvas, box, RACE_ROUND_TRIP, view->side, a * MOST_PLACES + b);
-        take(view, box);
+        room_take(&view->room, box);
     }
 }
 
@@ -362,56 +346,72 @@ static void draw_messages(struct view *view, const struct race_request *newest) 
 
 /* ---- Elections ---- */
 
-static void draw_election_message(struct view *view, const struct election_message *it) {
-    enum { STEPS = 24 };
-    static const struct {
-        const char *text;
-        enum ink ink;
-    } looks[] = {[ELECTION_ASKS] = {"?", INK_TEXT},
-                 [ELECTION_GRANTS] = {"yes", INK_GREEN},
-                 [ELECTION_REFUSES] = {"no", INK_VERMILION},
-                 [ELECTION_HANDS_OVER] = {"take over", INK_TEXT}};
+static const struct {
+    const char *text;
+    enum ink ink;
+} election_looks[] = {[ELECTION_ASKS] = {"?", INK_TEXT},
+                      [ELECTION_GRANTS] = {"yes", INK_GREEN},
+                      [ELECTION_REFUSES] = {"no", INK_VERMILION},
+                      [ELECTION_HANDS_OVER] = {"take over", INK_TEXT}};
+
+static void draw_election_dot(struct view *view, const struct election_message *it) {
     const struct point at = draw_if_lost(view, &it->message, false);
-    if (isnan(at.x)) {
+    if (!isnan(at.x)) {
+        canvas_circle(view->canvas, at.x, at.y, 4, pen_fill(election_looks[it->part].ink, 1));
+    }
+}
+
+/* A question's text is above its dot, and an answer's below. If that spot is taken, the text goes to the other side, or
+ * further out on the link. It is left out if there is no room at all. */
+static void draw_election_text(struct view *view, const struct election_message *it) {
+    enum { STEPS = 12, DISTANCE = 21 };
+    const char *text = election_looks[it->part].text;
+    const double gone = share_gone(view, &it->message);
+    if (gone < 0 || gone >= 1 || gone >= share_at_end(view, &it->message)) {
         return;
     }
-    canvas_circle(view->canvas, at.x, at.y, 4, pen_fill(looks[it->part].ink, 1));
-    /* Questions pass above a round trip's label, and answers below it. Near a place, the text stays out on the link. */
-    const bool is_answer = it->part == ELECTION_GRANTS || it->part == ELECTION_REFUSES;
-    const double gone = share_gone(view, &it->message), middle = share_at_end(view, &it->message) / 2;
+    const double middle = share_at_end(view, &it->message) / 2;
+    const double down = it->part == ELECTION_GRANTS || it->part == ELECTION_REFUSES ? DISTANCE : -DISTANCE;
     for (int step = 0; step <= STEPS; step++) {
-        struct point spot = along_message(view, &it->message, gone + (middle - gone) * step / STEPS);
-        spot.y += is_answer ? 21 : -21;
-        const struct rect box = race_pill_box(view->canvas, spot, TYPE_SMALL_STRONG, looks[it->part].text);
-        if (overlap_with_places(view, box) == 0 || step == STEPS) {
-            race_pill(view->canvas, box, TYPE_SMALL_STRONG, looks[it->part].ink, looks[it->part].text);
-            return;
+        const struct point at = along_message(view, &it->message, gone + (middle - gone) * step / STEPS);
+        for (int sign = 1; sign >= -1; sign -= 2) {
+            const struct point spot = {at.x, at.y + sign * down};
+            const struct rect box =
+                room_within(&view->room, race_pill_box(view->canvas, spot, TYPE_SMALL_STRONG, text));
+            if (room_covered(&view->room, box) == 0) {
+                race_pill(view->canvas, box, TYPE_SMALL_STRONG, election_looks[it->part].ink, text);
+                room_take(&view->room, box);
+                return;
+            }
         }
     }
 }
 
-static void draw_election_messages(struct view *view) {
+static void draw_election_messages(struct view *view, void (*draw)(struct view *, const struct election_message *)) {
     const struct elections *elections = &view->own->recording->elections;
     for (uint32_t i = 0; i < elections->count; i++) {
         for (uint32_t k = 0; k < elections->campaigns[i].message_count; k++) {
-            draw_election_message(view, &elections->campaigns[i].messages[k]);
+            draw(view, &elections->campaigns[i].messages[k]);
         }
     }
 }
 
-static void draw_above_node(struct view *view, node_id node, enum ink ink, const char *text) {
-    const struct rect own = box_of(view, view->map->place_of[view->side][node]);
-    const struct point above = {own.x + own.width / 2, own.y - 12};
-    race_pill(view->canvas, find_room(view, race_pill_box(view->canvas, above, TYPE_SMALL_STRONG, text)),
-              TYPE_SMALL_STRONG, ink, text);
+static struct point above_place(const struct view *view, uint32_t place) {
+    const struct rect own = box_of(view, place);
+    return (struct point){own.x + own.width / 2, own.y - 12};
 }
 
-static void draw_step_downs(struct view *view) {
-    for (node_id node = 0; node < view->own->scenario->node_count; node++) {
-        const struct phrase words = race_step_down_words(view->race, view->side, node);
-        if (words.text[0] != '\0') {
-            draw_above_node(view, node, INK_TEXT, words.text);
-        }
+/* It is left out where it has no room. */
+static void draw_step_down(struct view *view, node_id node) {
+    const char *text = "stepped down: no majority";
+    if (!race_has_stepped_down(view->race, view->side, node)) {
+        return;
+    }
+    const struct point above = above_place(view, view->map->place_of[view->side][node]);
+    const struct rect box = room_within(&view->room, race_pill_box(view->canvas, above, TYPE_SMALL_STRONG, text));
+    if (room_covered(&view->room, box) == 0) {
+        race_pill(view->canvas, box, TYPE_SMALL_STRONG, INK_TEXT, text);
+        room_take(&view->room, box);
     }
 }
 
@@ -427,7 +427,10 @@ static void draw_counts(struct view *view) {
         const struct phrase count =
             phrase_of("%s: %u of %u %s", race_place_label(view->race, view->side, it->candidate),
                       campaign_count(it, has_won ? it->ended : view->now), it->needed, it->wanted);
-        draw_above_node(view, it->candidate, has_won ? INK_GREEN : INK_TEXT, count.text);
+        const uint32_t place = view->map->place_of[view->side][it->candidate];
+        const struct rect wanted = race_pill_box(view->canvas, above_place(view, place), TYPE_SMALL_STRONG, count.text);
+        draw_pill_of(view, place, room_find(&view->room, wanted), TYPE_SMALL_STRONG, has_won ? INK_GREEN : INK_TEXT,
+                     count.text);
     }
 }
 
@@ -449,8 +452,11 @@ static void draw_answer(struct view *view, uint32_t place, bool invites) {
     const enum type_style style = is_crowded ? TYPE_SMALL_STRONG : TYPE_STRONG;
     const struct rect own = box_of(view, place);
     const struct point below = {own.x + own.width / 2, own.y + own.height + (is_crowded ? 12 : 15)};
-    const struct rect box = find_room(view, race_pill_box(view->canvas, below, style, answer.text.text));
-    race_pill(view->canvas, box, style, answer.ink, answer.text.text);
+    const struct rect box = room_find(&view->room, race_pill_box(view->canvas, below, style, answer.text.text));
+    if (request == NULL && room_covered(&view->room, box) > 0) { /* an invitation is not worth covering anything */
+        return;
+    }
+    draw_pill_of(view, place, box, style, answer.ink, answer.text.text);
     race_target(view->canvas, box, RACE_USER, view->side, place);
 }
 
@@ -485,7 +491,7 @@ static void draw_fan_out(struct view *view) {
         canvas_circle(view->canvas, box.x + 3 + (double)(i % COLUMNS * PITCH), box.y + 27 + (double)(row * PITCH), 2.6,
                       pen_fill(has_it ? value_ink(post->number) : INK_LINE, 1));
     }
-    take(view, box);
+    room_take(&view->room, box);
 }
 
 /* ---- The whole ---- */
@@ -501,16 +507,17 @@ static void draw_warning(struct view *view) {
     recording_add_warnings(view->own->recording, 1, &words);
     const char *warning = words.bytes;
     const double room = view->area.width - (race_has_links_on_map(view->race) ? LINK_WIDTH : 0);
-    const double width = fmin(canvas_measure(view->canvas, TYPE_STRONG, warning) + 1, room - 2 * PADDING);
-    const uint32_t lines = canvas_paragraph_lines(view->canvas, width, TYPE_STRONG, warning);
+    const bool is_long = canvas_measure(view->canvas, TYPE_STRONG, warning) + 1 > room - 2 * PADDING;
+    const enum type_style style = is_long ? TYPE_SMALL_STRONG : TYPE_STRONG;
+    const double width = fmin(canvas_measure(view->canvas, style, warning) + 1, room - 2 * PADDING);
+    const uint32_t lines = canvas_paragraph_lines(view->canvas, width, style, warning);
     view->warning_height = lines * LEADING + PADDING + 2;
     const struct rect box = {view->area.x, view->area.y + view->area.height - view->warning_height, width + 2 * PADDING,
                              view->warning_height};
     canvas_rounded(view->canvas, box, 7, pen_fill(INK_PAPER, 1));
     canvas_rounded(view->canvas, box, 7, pen_fill(INK_VERMILION, 0.1));
-    canvas_paragraph(view->canvas, box.x + PADDING, box.y + 12.5, width, LEADING, lines, TYPE_STRONG, INK_VERMILION,
-                     warning);
-    take(view, box);
+    canvas_paragraph(view->canvas, box.x + PADDING, box.y + 12.5, width, LEADING, lines, style, INK_VERMILION, warning);
+    room_take(&view->room, box);
     text_free(&words);
 }
 
@@ -549,6 +556,7 @@ void map_draw(struct canvas *canvas, const struct race *race, uint32_t side) {
     struct point wall_ends[MOST_WALLS];
     uint32_t walls[MOST_WALLS], wall_count = 0;
     recording_states(recording, view.now, view.states);
+    begin_room(&view);
     race_target(canvas, view.area, RACE_MAP, side, 0);
     for (uint32_t place = 0; place < view.map->count; place++) {
         draw_pin(&view, &view.map->places[place]);
@@ -569,17 +577,16 @@ void map_draw(struct canvas *canvas, const struct race *race, uint32_t side) {
         }
     }
     draw_messages(&view, newest); /* below all numbers */
-    draw_election_messages(&view);
+    draw_election_messages(&view, draw_election_dot);
+    draw_warning(&view);
     draw_links(&view, draw_round_trip);
     for (uint32_t place = 0; place < view.map->count; place++) {
         draw_name(&view, place);
     }
     for (node_id node = view.own->scenario->node_count; node-- > 0;) { /* a crown reaches over the next node */
         draw_node(&view, node);
+        draw_step_down(&view, node);
     }
-    draw_warning(&view);
-    draw_step_downs(&view);
-    draw_counts(&view);
     draw_fan_out(&view);
     for (uint32_t place = 0; place < view.map->count; place++) {
         const bool is_offered = view.map->count <= MAP_FEW_PLACES || place == race->focus;
@@ -588,10 +595,14 @@ void map_draw(struct canvas *canvas, const struct race *race, uint32_t side) {
     for (uint32_t i = 0; i < wall_count; i++) {
         const double above_link = view.area.y + view.area.height - 36; /* "Look inside" may stand there */
         const struct point middle = {wall_ends[i].x, fmin(wall_ends[i].y + 10, above_link)};
-        const struct rect box = find_room(&view, race_pill_box(canvas, middle, TYPE_SMALL_STRONG, "click to heal"));
+        const struct rect box =
+            room_find(&view.room, race_pill_box(canvas, middle, TYPE_SMALL_STRONG, "click to heal"));
         race_pill(canvas, box, TYPE_SMALL_STRONG, INK_VERMILION, "click to heal");
+        room_take(&view.room, box);
         race_target(canvas, box, RACE_WALL, side, walls[i]);
     }
+    draw_counts(&view); /* they come and go, so the others choose their spots first */
+    draw_election_messages(&view, draw_election_text);
     canvas_clip(canvas, view.area);
     draw_stroke(&view);
     canvas_unclip(canvas);

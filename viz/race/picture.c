@@ -213,7 +213,7 @@ static void draw_notice(struct canvas *canvas, const struct race *race) {
     const struct rect area = race->layout.foot;
     const enum ink ink = race->notice_anchor.width > 0 ? INK_VERMILION : INK_BLUE;
     const bool is_short = canvas_measure(canvas, TYPE_STRONG, race->notice) <= area.width;
-    canvas_rect(canvas, (struct rect){0, area.y, canvas_width(canvas), area.height}, pen_fill(ink, 0.16));
+    canvas_rect(canvas, (struct rect){0, area.y + 3, canvas_width(canvas), area.height - 3}, pen_fill(ink, 0.16));
     canvas_paragraph(canvas, area.x, area.y + (is_short ? area.height / 2 : 10), area.width, 14, 2,
                      is_short ? TYPE_STRONG : TYPE_SMALL_STRONG, INK_TEXT, race->notice);
 }
@@ -232,7 +232,8 @@ static void draw_help(struct canvas *canvas) {
     static const struct help_line lines[] = {
         {"Write and read", "Click a user. Both designs get the same request, on one key that only you use."},
         {"Nodes", "A node shows the value that it holds. The leader has a ring and a crown. Click it to crash it."},
-        {"Elections", "A grey ring counts down to a node’s timeout. It then asks the others (?), and counts each yes."},
+        {"Elections",
+         "A grey ring counts down to a node’s random timeout. It then asks the others (?), and counts each yes."},
         {"Look inside", "Shows the logs or replicas under both maps. Your writes have their colours there."},
         {"Cut the network", "Draw a line between regions, or click a region’s name. Click the wall to heal it."},
         {"Stale reads", "A read is stale if it misses a write that was acknowledged before the read began."},

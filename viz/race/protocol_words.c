@@ -116,8 +116,9 @@ struct phrase race_victory_words(const struct race *race, uint32_t side, const s
     const struct phrase winner = node_words(race, side, won->candidate);
     const char *why = won->is_preferred ? ", because the design prefers a leader there" : "";
     if (before != NULL && before->handed_over_by == NODE_NONE && before->began > since) {
-        return phrase_of("%s It then handed over to %s%s.", timeout_words(race, side, before, since).text, winner.text,
-                         why);
+        return phrase_of("%s won %s: its timer ran out, and %s. It then handed over to %s%s.",
+                         node_words(race, side, before->candidate).text, round_words(race, side, before).text,
+                         voter_words(race, side, before).text, winner.text, why);
     }
     while (earlier != NULL && earlier->candidate != won->candidate) {
         earlier = race_last_victory(&race->sides[side], earlier->ended - 1);
@@ -186,7 +187,7 @@ struct phrase race_shortage_words(const struct race *race, uint32_t side, sim_ti
     return phrase_of("An election needs %u %s, but no node can get more than %u. ", last->needed, last->wanted, most);
 }
 
-struct phrase race_step_down_words(const struct race *race, uint32_t side, node_id node) {
+bool race_has_stepped_down(const struct race *race, uint32_t side, node_id node) {
     const struct side *it = &race->sides[side];
     const struct recording *recording = it->recording;
     const uint32_t majority = node_system(it->scenario, node)->nodes / 2 + 1;
@@ -204,11 +205,8 @@ struct phrase race_step_down_words(const struct race *race, uint32_t side, node_
         }
         leads = state->is_up && state->role == ROLE_LEADER;
     }
-    if (stepped_down < 0 || reach_of(it, node, stepped_down) >= majority ||
-        reach_of(it, node, race_now(race)) >= majority) {
-        return (struct phrase){""};
-    }
-    return phrase_of("%s stepped down: no majority", node_words(race, side, node).text);
+    return stepped_down >= 0 && reach_of(it, node, stepped_down) < majority &&
+           reach_of(it, node, race_now(race)) < majority;
 }
 
 /* ---- Overwritten writes ---- */

@@ -246,7 +246,8 @@ void race_timeline_draw(struct canvas *canvas, const struct race *race) {
     const struct rect axis = {area.x + names, top, area.width - names, area.height - DOTS_HEIGHT - KEY_HEIGHT};
     const struct phrase seed = phrase_of("seed %llu", (unsigned long long)race->sides[0].scenario->seed);
     const double lane_height = (axis.height - BAND_HEIGHT) / race->side_count, x = x_of(race, axis, race_now(race));
-    struct lanes_view view = {.until = race_duration(race), .is_compact = true};
+    struct lanes_view view = {
+        .until = race_duration(race), .is_compact = true, .patience = race->sides[0].recording->patience};
     uint32_t stalest = 0;
     for (uint32_t side = 0; side < race->side_count; side++) {
         const struct rect lane = {axis.x, top + BAND_HEIGHT + side * lane_height + 3, axis.width, lane_height - 3};
@@ -268,7 +269,7 @@ void race_timeline_draw(struct canvas *canvas, const struct race *race) {
         canvas_text(canvas, axis.x + 4, top + (BAND_HEIGHT + axis.height) / 2, ANCHOR_START, TYPE_AXIS, INK_FAINT,
                     "warm-up");
     }
+    canvas_line(canvas, x, top - 3, x, top + axis.height + 2, pen_line(INK_TEXT, 1.8)); /* below the names of faults */
     draw_events(canvas, race, (struct rect){axis.x, top, axis.width, BAND_HEIGHT});
-    canvas_line(canvas, x, top - 1, x, top + axis.height + 2, pen_line(INK_TEXT, 1.8));
     race_target(canvas, (struct rect){axis.x, area.y, axis.width, area.height}, RACE_TIMELINE, 0, 0);
 }

@@ -500,25 +500,30 @@ static const struct race_fault *newest_fault(const struct race *race, uint32_t s
     return active != NULL ? active : ended;
 }
 
-/* "1 of 3 nodes is up. ", and how long the election after the fault has taken. */
-static struct phrase aftermath_words(const struct race *race, uint32_t side, const struct race_fault *fault) {
+/* "1 of 3 nodes is up. "; "": all are. */
+static struct phrase up_words(const struct race *race, uint32_t side) {
     const struct side *it = &race->sides[side];
-    const sim_time elected = race_next_election(it, fault->from);
     struct node_state states[RACE_MOST_NODES];
-    struct phrase words = {""};
     uint32_t up = 0;
     recording_states(it->recording, race_now(race), states);
     for (node_id node = 0; node < it->scenario->node_count; node++) {
         up += states[node].is_up;
     }
-    if (up < it->scenario->node_count) {
-        words = phrase_of("%u of %u nodes %s up. ", up, it->scenario->node_count, up == 1 ? "is" : "are");
+    if (up == it->scenario->node_count) {
+        return (struct phrase){""};
     }
-    if (elected > race_now(race) || !race_fault_is_active(fault, race_now(race))) {
-        return words;
+    return phrase_of("%u of %u nodes %s up. ", up, it->scenario->node_count, up == 1 ? "is" : "are");
+}
+
+/* " The election ended 1.5 s after the fault."; "": no election has, or another has begun since. */
+static struct phrase failover_words(const struct race *race, uint32_t side, const struct race_fault *fault) {
+    const struct side *it = &race->sides[side];
+    const sim_time now = race_now(race), elected = race_next_election(it, fault->from);
+    if (elected > now || race_next_election(it, elected) <= now || !race_fault_is_active(fault, now) ||
+        race_campaign_words(race, side).text[0] != '\0') {
+        return (struct phrase){""};
     }
-    return phrase_of("%sAn election ended %s after the fault; other seeds differ. ", words.text,
-                     phrase_time(elected - fault->from).text);
+    return phrase_of(" The election ended %s after the fault.", phrase_time(elected - fault->from).text);
 }
 
 /* The newest first. */
@@ -558,12 +563,13 @@ static void tell_fault(const struct race *race, uint32_t side, const struct race
                        struct phrase *headline, struct phrase *sentence) {
     const bool was_cut = race->sides[side].scenario->faults[fault->index].kind == FAULT_PARTITION;
     const char *end = was_cut ? "The network is whole again" : "The fault is over";
-    const struct phrase election = election_words(race, side, fault, 0), aftermath = aftermath_words(race, side, fault);
+    const struct phrase election = election_words(race, side, fault, 0), failover = failover_words(race, side, fault);
     *headline = race_fault_is_active(fault, race_now(race)) ? active_faults(race, side) : phrase_of("%s", end);
     if (election.text[0] != '\0') {
-        *sentence = phrase_of("%s%s%s", election.text, aftermath.text[0] != '\0' ? " " : "", aftermath.text);
+        *sentence = phrase_of("%s%s", election.text, failover.text);
     } else {
-        *sentence = phrase_of("%s%s%s.", state_words(race, side).text, aftermath.text, invitation);
+        *sentence =
+            phrase_of("%s%s%s.%s", state_words(race, side).text, up_words(race, side).text, invitation, failover.text);
     }
 }
 

@@ -525,7 +525,8 @@ const char *fact_verdict(const struct facts *facts, enum ink *ink) {
         *ink = inks[VERDICT_VIOLATED];
         return "VIOLATED, as expected";
     }
-    *ink = inks[facts->verdict];
+    const bool has_warning = facts->findings != NULL && findings_count(facts->findings, FINDING_WARNING) > 0;
+    *ink = facts->verdict == VERDICT_HOLDS && has_warning ? INK_ORANGE : inks[facts->verdict];
     return texts[facts->verdict];
 }
 

@@ -327,7 +327,7 @@ END_TEST
 START_TEST(the_clock_rests_after_the_election) {
     struct user *user = open_race(STORES(THREE_REGIONS, PAXOS_AND_LEADER));
     choose(user, "Cut off or remove Virginia", "Cut off Virginia");
-    expect_said(user, "An election ended");
+    expect_said(user, "The election ended");
     expect_unsaid(user, "No node leads");
     choose(user, "Crash or cut off store/2", "Crash");
     expect_said(user, "The node in Frankfurt is down. Virginia is cut off");
@@ -403,8 +403,10 @@ START_TEST(the_map_says_why_no_node_leads) {
     const struct rect map = user->race->layout.sides[0].map;
     ck_assert(!shows(user, map, "stepped down"));
     choose(user, "Cut off or remove Virginia", "Cut off Virginia");
-    ck_assert(shows(user, map, "Virginia stepped down: no majority"));
-    ck_assert(!shows(user, map, "Tokyo stepped down") && !shows(user, map, "Frankfurt stepped down"));
+    const struct rect virginia = user->race->map->places[0].box;
+    ck_assert(
+        shows(user, (struct rect){map.x + virginia.x, map.y, virginia.width, virginia.y}, "stepped down: no majority"));
+    ck_assert(!race_has_stepped_down(user->race, 0, 1) && !race_has_stepped_down(user->race, 0, 2));
     expect_unsaid(user, "An election needs");
     choose(user, "Cut off or remove Tokyo", "Cut off Tokyo");
     expect_said(user, _i == 0 ? "A: Tokyo is cut off. Virginia is cut off. No node leads. An election needs 2 votes, "
@@ -433,6 +435,36 @@ START_TEST(a_vote_stays_clear_of_the_places) {
             const struct rect box = user->race->map->places[place].box;
             ck_assert(!shows(user, (struct rect){map.x + box.x, map.y + box.y, box.width, box.height}, "yes"));
         }
+    }
+    close_race(user);
+}
+END_TEST
+
+static void expect_no_text_on_text(const struct user *user, struct rect area) {
+    for (uint32_t i = 0; i < canvas_label_count(user->canvas); i++) {
+        const struct label *one = canvas_label(user->canvas, i);
+        for (uint32_t k = 0; k < i && rect_overlaps(area, one->rect); k++) {
+            const struct label *other = canvas_label(user->canvas, k);
+            ck_assert_msg(!rect_overlaps(one->rect, other->rect), "“%s” covers “%s” at %.2f s", one->text, other->text,
+                          user->race->at / 1e9);
+        }
+    }
+}
+
+/* The map is small when the logs are unfolded below it, and several nodes ask for votes at once. */
+START_TEST(no_text_covers_another_on_a_crowded_map) {
+    static const char *const added[] = {"sa-east-1", "us-west-2", "ap-south-1"};
+    struct user *user = open_race(race_usual_scenario);
+    for (int i = 0; i < _i; i++) {
+        race_add_region(user->race, added[i]);
+    }
+    race_unfold(user->race, true);
+    const sim_time cut_at = race_now(user->race);
+    race_cut(user->race, (const bool[MOST_PLACES]){true});
+    race_send(user->race, 0, true);
+    for (sim_time step = 0; step < 25; step++) {
+        go_to(user, cut_at + step * 100 * SIM_MILLISECOND);
+        expect_no_text_on_text(user, user->race->layout.sides[0].map);
     }
     close_race(user);
 }
@@ -682,6 +714,7 @@ static Suite *make_suite(void) {
     tcase_add_loop_test(cases, an_election_is_counted_and_explained, 0, 3);
     tcase_add_loop_test(cases, the_map_says_why_no_node_leads, 0, 2);
     tcase_add_test(cases, a_vote_stays_clear_of_the_places);
+    tcase_add_loop_test(cases, no_text_covers_another_on_a_crowded_map, 0, 4);
     tcase_add_test(cases, a_winner_that_outbids_a_rival_says_so);
     tcase_add_loop_test(cases, a_write_is_called_overwritten_only_if_its_successor_never_saw_it, 0, 2);
     tcase_add_loop_test(cases, looking_inside_keeps_the_clock_and_marks_the_write, 0, 2);
