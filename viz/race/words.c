@@ -515,7 +515,7 @@ static struct phrase up_words(const struct race *race, uint32_t side) {
     return phrase_of("%u of %u nodes %s up. ", up, it->scenario->node_count, up == 1 ? "is" : "are");
 }
 
-/* " The election ended 1.5 s after the fault."; "": no election has, or another has begun since. */
+/* "The election ended 1.5 s after the fault. "; "": no election has, or another has begun since. */
 static struct phrase failover_words(const struct race *race, uint32_t side, const struct race_fault *fault) {
     const struct side *it = &race->sides[side];
     const sim_time now = race_now(race), elected = race_next_election(it, fault->from);
@@ -523,7 +523,7 @@ static struct phrase failover_words(const struct race *race, uint32_t side, cons
         race_campaign_words(race, side).text[0] != '\0') {
         return (struct phrase){""};
     }
-    return phrase_of(" The election ended %s after the fault.", phrase_time(elected - fault->from).text);
+    return phrase_of("The election ended %s after the fault. ", phrase_time(elected - fault->from).text);
 }
 
 /* The newest first. */
@@ -566,10 +566,10 @@ static void tell_fault(const struct race *race, uint32_t side, const struct race
     const struct phrase election = election_words(race, side, fault, 0), failover = failover_words(race, side, fault);
     *headline = race_fault_is_active(fault, race_now(race)) ? active_faults(race, side) : phrase_of("%s", end);
     if (election.text[0] != '\0') {
-        *sentence = phrase_of("%s%s", election.text, failover.text);
+        *sentence = phrase_of("%s%s%s", election.text, failover.text[0] != '\0' ? " " : "", failover.text);
     } else {
         *sentence =
-            phrase_of("%s%s%s.%s", state_words(race, side).text, up_words(race, side).text, invitation, failover.text);
+            phrase_of("%s%s%s%s.", state_words(race, side).text, up_words(race, side).text, failover.text, invitation);
     }
 }
 
