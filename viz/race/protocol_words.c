@@ -86,39 +86,43 @@ static const struct campaign *outbid_rival(const struct side *side, const struct
     return NULL;
 }
 
-static struct phrase timeout_words(const struct race *race, uint32_t side, const struct campaign *won, sim_time since) {
-    const struct phrase winner = node_words(race, side, won->candidate), round = round_words(race, side, won);
-    const struct campaign *first = first_try(&race->sides[side], won, since, true);
-    const struct phrase voters = voter_words(race, side, won);
+/* A space and a sentence about another node that has tried; "": the winner was the first. */
+static struct phrase rival_words(const struct race *race, uint32_t side, const struct campaign *won, sim_time since) {
     const struct campaign *rival = outbid_rival(&race->sides[side], won);
     if (rival != NULL) {
-        return phrase_of("%s won %s: its timer ran out, and %s. %s asked too, but its %s was lower.", winner.text,
-                         round.text, voters.text, node_words(race, side, rival->candidate).text,
+        return phrase_of(" %s asked too, but its %s was lower.", node_words(race, side, rival->candidate).text,
                          round_words(race, side, rival).text);
     }
+    const struct campaign *first = first_try(&race->sides[side], won, since, true);
     if (first->candidate == won->candidate) {
-        const bool is_very_first = first_try(&race->sides[side], won, since, false)->candidate == won->candidate;
-        return phrase_of("%s won %s: its timer ran out first%s, and %s.", winner.text, round.text,
-                         is_very_first ? "" : " among the connected nodes", voters.text);
+        return (struct phrase){""};
     }
     const bool was_refused = campaign_answers(first, ELECTION_REFUSES, won->ended) != 0;
-    return phrase_of("%s won %s: its timer ran out, and %s. %s asked first, but %s.", winner.text, round.text,
-                     voters.text, node_words(race, side, first->candidate).text,
+    return phrase_of(" %s asked first, but %s.", node_words(race, side, first->candidate).text,
                      was_refused ? "was refused" : "got too few in time");
+}
+
+static struct phrase timeout_words(const struct race *race, uint32_t side, const struct campaign *won, sim_time since) {
+    const char *when = "";
+    if (rival_words(race, side, won, since).text[0] == '\0') {
+        const bool is_very_first = first_try(&race->sides[side], won, since, false)->candidate == won->candidate;
+        when = is_very_first ? " first" : " first among the connected nodes";
+    }
+    return phrase_of("%s won %s: its timer ran out%s, and %s.", node_words(race, side, won->candidate).text,
+                     round_words(race, side, won).text, when, voter_words(race, side, won).text);
 }
 
 struct phrase race_victory_words(const struct race *race, uint32_t side, const struct campaign *won, sim_time since) {
     if (won->handed_over_by == NODE_NONE) {
-        return timeout_words(race, side, won, since);
+        return phrase_of("%s%s", timeout_words(race, side, won, since).text, rival_words(race, side, won, since).text);
     }
     const struct campaign *before = race_last_victory(&race->sides[side], won->ended - 1);
     const struct campaign *earlier = before;
     const struct phrase winner = node_words(race, side, won->candidate);
     const char *why = won->is_preferred ? ", because the design prefers a leader there" : "";
     if (before != NULL && before->handed_over_by == NODE_NONE && before->began > since) {
-        return phrase_of("%s won %s: its timer ran out, and %s. It then handed over to %s%s.",
-                         node_words(race, side, before->candidate).text, round_words(race, side, before).text,
-                         voter_words(race, side, before).text, winner.text, why);
+        return phrase_of("%s It then handed over to %s%s.", timeout_words(race, side, before, since).text, winner.text,
+                         why);
     }
     while (earlier != NULL && earlier->candidate != won->candidate) {
         earlier = race_last_victory(&race->sides[side], earlier->ended - 1);
