@@ -209,8 +209,16 @@ bool race_has_stepped_down(const struct race *race, uint32_t side, node_id node)
         }
         leads = state->is_up && state->role == ROLE_LEADER;
     }
-    return stepped_down >= 0 && reach_of(it, node, stepped_down) < majority &&
-           reach_of(it, node, race_now(race)) < majority;
+    if (stepped_down < 0 || reach_of(it, node, stepped_down) >= majority) {
+        return false;
+    }
+    for (uint32_t i = 0; i < recording->fault_count; i++) { /* only the end of a fault brings nodes back */
+        const sim_time end = recording->faults[i].until;
+        if (stepped_down < end && end <= race_now(race) && reach_of(it, node, end) >= majority) {
+            return false;
+        }
+    }
+    return reach_of(it, node, race_now(race)) < majority;
 }
 
 /* ---- Overwritten writes ---- */

@@ -212,7 +212,7 @@ struct phrase race_victory_words(const struct race *race, uint32_t side, const s
 struct phrase race_campaign_words(const struct race *race, uint32_t side); /* "": no election is being decided */
 /* A sentence and a space, if no node reaches enough others to win an election; otherwise "". */
 struct phrase race_shortage_words(const struct race *race, uint32_t side, sim_time at);
-/* Whether it gave up leading while it reached no majority, and still reaches none. */
+/* Whether it gave up leading while it reached no majority, and has reached none since. */
 bool race_has_stepped_down(const struct race *race, uint32_t side, node_id node);
 
 /* An acknowledged write from the time of a partition, which the last node drops after it has healed. */

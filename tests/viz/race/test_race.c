@@ -421,6 +421,22 @@ START_TEST(the_map_says_why_no_node_leads) {
 }
 END_TEST
 
+/* Virginia is cut off again before it has got the leadership back. */
+START_TEST(an_old_step_down_is_not_told_again) {
+    struct user *user = open_race(STORES(THREE_REGIONS, PAXOS_AND_LEADER));
+    choose(user, "Cut off or remove Virginia", "Cut off Virginia");
+    ck_assert(race_has_stepped_down(user->race, 1, 0));
+    press(user, "Heal");
+    go_to(user, race_now(user->race) + 100 * SIM_MILLISECOND);
+    struct node_state states[RACE_MOST_NODES];
+    recording_states(user->race->sides[1].recording, race_now(user->race), states);
+    ck_assert_int_ne(states[0].role, ROLE_LEADER);
+    choose(user, "Cut off or remove Virginia", "Cut off Virginia");
+    ck_assert(!race_has_stepped_down(user->race, 1, 0));
+    close_race(user);
+}
+END_TEST
+
 /* Nothing covers the text of a vote, from the moment that it leaves until it arrives. */
 START_TEST(a_vote_stays_clear_of_the_places) {
     struct user *user = open_race(STORES(THREE_REGIONS, RAFT_AND_QUORUMS));
@@ -713,6 +729,7 @@ static Suite *make_suite(void) {
     tcase_add_test(cases, the_clock_rests_after_the_election);
     tcase_add_loop_test(cases, an_election_is_counted_and_explained, 0, 3);
     tcase_add_loop_test(cases, the_map_says_why_no_node_leads, 0, 2);
+    tcase_add_test(cases, an_old_step_down_is_not_told_again);
     tcase_add_test(cases, a_vote_stays_clear_of_the_places);
     tcase_add_loop_test(cases, no_text_covers_another_on_a_crowded_map, 0, 4);
     tcase_add_test(cases, a_winner_that_outbids_a_rival_says_so);
