@@ -79,7 +79,6 @@ static void add_fullest(const struct capacity *capacity, struct text *out) {
     if (first == NULL) {
         text_add(out, "nothing that is measured");
     } else {
-        text_add(out, "%s", first->share < half_full ? "perhaps " : "");
         resource_words(first, out);
         text_add(out, ", %s%.0f%% busy", first->share < half_full ? "only " : "", 100 * first->share);
     }
@@ -129,7 +128,7 @@ static void print_one(const struct capacity *capacity) {
         text_add(&out, "A higher load would need too long a run. Do the systems have service times?\n");
     }
     if (capacity->outcome == CAPACITY_FOUND) {
-        text_add(&out, "Full: ");
+        text_add(&out, "Busiest: ");
         add_fullest(capacity, &out);
         text_add(&out, "\n");
     }
@@ -166,7 +165,7 @@ static void print_points(const struct study *study) {
         table_cell(&table, "%s", study->grid.axes[i].path);
     }
     table_cell(&table, "capacity");
-    table_cell(&table, "full");
+    table_cell(&table, "busiest");
     table_end_row(&table);
     for (uint64_t point = 0; point < study->done; point++) {
         const struct capacity *capacity = &study->capacities[point];
