@@ -42,6 +42,7 @@ struct period_words {
     double length_s;      /* 0: it takes no time, varies, or does not end */
     double late_s;        /* the start of a fault that the end of the run leaves too little time; 0: none */
     bool is_phase;
+    bool starts_differ;  /* between the designs of a comparison; `from_s` is that of the first one */
     bool has_stretches;  /* it has several faults, or one that repeats */
     bool harms_disks;    /* a fault destroys data */
     bool spares_clients; /* one degrades messages from or to "all", which leaves out the clients */

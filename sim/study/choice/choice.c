@@ -181,6 +181,7 @@ static void add_periods(struct choice *choice, struct choice_row *row, const str
             shared->span = shared->during;
         }
         shared->is_phase = shared->is_phase && words.is_phase;
+        shared->starts_differ = shared->starts_differ || shared->from_s != words.from_s;
         shared->spares_clients = shared->spares_clients || words.spares_clients;
         shared->has_stretches = shared->has_stretches || words.has_stretches;
         shared->late_s = fmax(shared->late_s, words.late_s);

@@ -46,6 +46,7 @@ static const struct member of_heading[] = {
     {"length_s", MEMBER_AMOUNT, offsetof(struct period_words, length_s)},
     {"late_s", MEMBER_AMOUNT, offsetof(struct period_words, late_s)},
     {"phase", MEMBER_FLAG, offsetof(struct period_words, is_phase)},
+    {"starts_differ", MEMBER_FLAG, offsetof(struct period_words, starts_differ)},
     {"stretches", MEMBER_FLAG, offsetof(struct period_words, has_stretches)},
     {"harms_disks", MEMBER_FLAG, offsetof(struct period_words, harms_disks)},
     {"spares_clients", MEMBER_FLAG, offsetof(struct period_words, spares_clients)},

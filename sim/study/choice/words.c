@@ -117,10 +117,13 @@ struct phrase choice_period_name(const struct choice *choice, uint32_t period) {
     if (name.text[0] != '\0') {
         return name;
     }
+    if (words->starts_differ) {
+        return phrase_of("%s number %u", words->is_phase ? "period" : "fault", period);
+    }
     if (words->is_phase) {
         return phrase_of("phase at %s", clock_words(words->from_s).text);
     }
-    return phrase_of("%s %s", words->has_stretches ? "worst time from" : "fault at", clock_words(words->from_s).text);
+    return phrase_of("%s %s", words->has_stretches ? "worst time after" : "fault at", clock_words(words->from_s).text);
 }
 
 struct phrase choice_period_heading(const struct choice *choice, uint32_t period) {
