@@ -164,8 +164,8 @@ struct phrase far_leader_words(const struct run *run, uint32_t system) {
     if (far.leader == NODE_NONE) {
         return nothing;
     }
-    return phrase_of("%s, the leader is far away: %s has round trips of %s to the clients and %s to a majority; %s has "
-                     "%s and %s",
+    return phrase_of("%s, the leader is far away: with all nodes up, %s has round trips of %s to the clients and %s to "
+                     "a majority; %s has %s and %s",
                      period_words(run, far.period).text, placed_node_words(run, far.leader).text,
                      phrase_time(far.to_clients).text, phrase_time(far.to_majority).text,
                      placed_node_words(run, nearest.leader).text, phrase_time(nearest.to_clients).text,
