@@ -52,7 +52,7 @@ static void read_wrk_remarks(struct latencies_reading *reading) {
                  "The file reports %" PRIu64 " timeouts, so the slowest requests may be missing.\n", timeouts);
     }
     if (strstr(reading->text, "Recorded Latency") != NULL && strstr(reading->text, "Uncorrected Latency") != NULL) {
-        text_add(&reading->to->notes, "Of the two distributions, the first is used, which counts delayed starts.\n");
+        text_add(&reading->to->notes, "The first of the two distributions is used; it counts delayed starts.\n");
     }
 }
 
