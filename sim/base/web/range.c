@@ -87,17 +87,30 @@ static uint32_t find_gap(size_t bytes) {
 }
 
 /* A web page keeps half of all addresses free. A command keeps as much as malloc has needed so far, and a margin. */
-bool range_can_spare(size_t bytes) {
+static bool can_grow(size_t bytes) {
     const uint64_t all = UINT64_C(4) << 30, margin = 128 << 20;
     const uint64_t kept = is_command ? (uint64_t)given * WASM_PAGE + margin : all / 2;
-    return find_gap(bytes) != MOST_GAPS || (uint64_t)__builtin_wasm_memory_size(0) * WASM_PAGE + bytes + kept <= all;
+    return (uint64_t)__builtin_wasm_memory_size(0) * WASM_PAGE + bytes + kept <= all;
+}
+
+bool range_can_spare(size_t bytes) {
+    return find_gap(bytes) != MOST_GAPS || can_grow(bytes);
+}
+
+/* A command has addresses for three runs. If a scenario took part of a run's gap, only two would fit. */
+static bool is_kept_for_run(const struct gap *gap, size_t bytes) {
+    if (!is_command || bytes > room_for_state() || !can_grow(bytes)) {
+        return false;
+    }
+    const size_t run_bytes = room_for_state() + range_affordable(ROOM_FOR_RECORDS);
+    return (gap->bytes - bytes) / run_bytes < gap->bytes / run_bytes;
 }
 
 struct range range_reserve(const char *name, void *hint, size_t bytes) {
     (void)hint;
     bytes = (bytes + RANGE_PAGE - 1) & ~(size_t)(RANGE_PAGE - 1);
     uint32_t gap = find_gap(bytes);
-    if (gap != MOST_GAPS) {
+    if (gap != MOST_GAPS && !is_kept_for_run(&gaps[gap], bytes)) {
         struct range range = {(uint8_t *)gaps[gap].at, bytes, 0};
         gaps[gap].at += bytes;
         gaps[gap].bytes -= bytes;
