@@ -686,7 +686,7 @@ const struct command command_hunt = {
              "are over. The first failure ends the hunt. It is saved as a scenario that\n"
              "reproduces it. All random decisions are saved next to it in FILE.decisions, so\n"
              "that spacelike diff FILE can compare a later run. Of the bugs in results/bugs,\n"
-             "half are found within 20 seeds and nine in ten within 700, but some take\n"
+             "half are found within 20 seeds and nine in ten within 300, but some take\n"
              "thousands.\n"
              "\n"
              "For a SCENARIO, systems, network and workloads stay as they are, and only the\n"
