@@ -28,7 +28,7 @@ const char *twin_obstacle(const struct run *run) {
     if ((double)run->events > MOST_REPEATED_EVENTS) {
         return "a run of over two million events is not repeated";
     }
-    if (!range_can_spare(room_for_state() + range_affordable(ROOM_FOR_RECORDS))) {
+    if (!range_can_spare(room_for_run())) {
         return "there is too little memory for a second run";
     }
     return NULL;

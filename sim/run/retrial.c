@@ -29,7 +29,7 @@ static bool is_within_budget(void *context, const struct run_progress *progress)
 
 bool retrial_measure(struct retrials *retrials, const struct scenario *scenario, uint64_t seed,
                      const struct run_symptom *symptom, double *amount) {
-    if (retrials->events_left == 0 || !range_can_spare(room_for_state() + range_affordable(ROOM_FOR_RECORDS))) {
+    if (retrials->events_left == 0 || !range_can_spare(room_for_run())) {
         return false;
     }
     struct scenario tried = *scenario;

@@ -34,7 +34,7 @@ static void mark(const uint8_t *base, size_t bytes, uint8_t is_untouched) {
     memset(untouched + first, is_untouched, end - first);
 }
 
-void range_expect_one_run(void) {
+void range_expect_command(void) {
     is_command = true;
 }
 
@@ -102,7 +102,7 @@ static bool is_kept_for_run(const struct gap *gap, size_t bytes) {
     if (!is_command || bytes > room_for_state() || !can_grow(bytes)) {
         return false;
     }
-    const size_t run_bytes = room_for_state() + range_affordable(ROOM_FOR_RECORDS);
+    const size_t run_bytes = room_for_run();
     return (gap->bytes - bytes) / run_bytes < gap->bytes / run_bytes;
 }
 

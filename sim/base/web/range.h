@@ -11,9 +11,9 @@ enum { RANGE_PAGES = 1 << 16 }; /* pages of 64 KiB that a module can have */
  * may be zero, too. */
 const uint8_t *range_untouched(void);
 
-/* Call it before anything is reserved. A web page holds several runs, but a command holds only one. That run can
- * therefore be larger. */
-void range_expect_one_run(void);
+/* Call it before anything is reserved. A command holds at most three runs and may use all addresses, so its runs can
+ * be larger than those of a web page. */
+void range_expect_command(void);
 
 /* Gives the state of a run up to 2 GiB, or as much of that as the device grants. Then only one run fits at a time. Call
  * it before anything is reserved. */

@@ -18,7 +18,7 @@ HOST_CALLS(run_program) void run_program(void) {
 /* The C library starts in "/", so this changes to the user's current folder. */
 void program_prepare(void) {
     char folder[PATH_MAX];
-    range_expect_one_run();
+    range_expect_command();
     if (host_working_folder(folder, sizeof folder) == 0 || chdir(folder) != 0) {
         fprintf(stderr, "spacelike: the current folder cannot be read\n");
         exit(2);
