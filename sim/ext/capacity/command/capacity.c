@@ -128,7 +128,7 @@ static void print_one(const struct capacity *capacity) {
         text_add(&out, "A higher load would need too long a run. Do the systems have service times?\n");
     }
     if (capacity->outcome == CAPACITY_FOUND) {
-        text_add(&out, "Busiest: ");
+        text_add(&out, "Fills first: ");
         add_fullest(capacity, &out);
         text_add(&out, "\n");
     }
@@ -165,7 +165,7 @@ static void print_points(const struct study *study) {
         table_cell(&table, "%s", study->grid.axes[i].path);
     }
     table_cell(&table, "capacity");
-    table_cell(&table, "busiest");
+    table_cell(&table, "fills first");
     table_end_row(&table);
     for (uint64_t point = 0; point < study->done; point++) {
         const struct capacity *capacity = &study->capacities[point];
