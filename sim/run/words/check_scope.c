@@ -34,9 +34,10 @@ bool check_scope_is_incidental(const struct run *run, const struct run_check *ch
            usual_feed_has_added(run->scenario, check->system) && is_about(run, check, check->system);
 }
 
-static bool is_checked(const struct run *run, uint32_t system) {
+static bool has_held_check(const struct run *run, uint32_t system) {
     for (uint32_t i = 0; i < run->check_count; i++) {
-        if (is_about(run, &run->checks[i], system) && !check_scope_is_incidental(run, &run->checks[i])) {
+        const struct run_check *it = &run->checks[i];
+        if (it->result.verdict == VERDICT_HOLDS && is_about(run, it, system) && !check_scope_is_incidental(run, it)) {
             return true;
         }
     }
@@ -57,7 +58,7 @@ void check_scope_add_systems(const struct run *run, struct text *out) {
     const struct scenario *scenario = run->scenario;
     uint32_t checked = 0, others = 0;
     for (uint32_t i = 0; scenario->system_count > 1 && i < scenario->system_count; i++) {
-        if (is_checked(run, i) && checked++ < MOST_NAMED) {
+        if (has_held_check(run, i) && checked++ < MOST_NAMED) {
             text_add(out, "%s%s", checked == 1 ? "about " : ", ", scenario->systems[i].name);
         }
     }
@@ -65,7 +66,7 @@ void check_scope_add_systems(const struct run *run, struct text *out) {
         text_add(out, " and %u more", checked - MOST_NAMED);
     }
     for (uint32_t i = 0; checked > 0 && i < scenario->system_count; i++) {
-        if (is_called(scenario, i) && !is_checked(run, i)) {
+        if (is_called(scenario, i) && !has_held_check(run, i)) {
             text_add(out, "%s%s", others++ == 0 ? ", not " : " or ", scenario->systems[i].name);
         }
     }

@@ -4,8 +4,8 @@
 
 #include "sim/run/run.h"
 
-/* "about queue, not feed": the systems that checks have judged, and those that clients call and no check has judged.
- * Adds nothing if there is only one system, or if no check is about a system. */
+/* "about queue, not feed": the systems about which a check holds, and the other systems that clients call.
+ * Adds nothing if there is only one system, or if no such check is about a system. */
 void check_scope_add_systems(const struct run *run, struct text *out);
 
 /* Whether the check holds, and is only about a store or a queue that was added to a feed. */
