@@ -234,6 +234,21 @@ static const char *find_front(const struct reader *reader, const char *name) {
     return is_field(&network_type, name) ? "network" : NULL;
 }
 
+/* The system that "stor" in "stor.nodes" was meant to name; NULL: none. */
+static const char *find_close_system(const struct reader *reader, const cJSON *key) {
+    const cJSON *systems = json_get(reader->source->tree, "systems"), *system;
+    if (!cJSON_IsObject(systems) || !cJSON_IsObject(key) || key->child == NULL ||
+        !is_field(&system_type, key->child->string)) {
+        return NULL;
+    }
+    const char **names = arena_alloc(&reader->source->arena, ((size_t)cJSON_GetArraySize(systems) + 1) * sizeof *names);
+    size_t count = 0;
+    cJSON_ArrayForEach(system, systems) {
+        names[count++] = system->string;
+    }
+    return text_suggest(key->string, names, count);
+}
+
 /* The path that an unknown key was probably meant to have; NULL: none. */
 static const char *find_path(const struct reader *reader, const struct object_type *type, const cJSON *key) {
     struct arena *arena = &reader->source->arena;
@@ -247,6 +262,11 @@ static const char *find_path(const struct reader *reader, const struct object_ty
         return parameter;
     }
     const char *path = find_front(reader, key->string);
+    const char *system = path == NULL ? find_close_system(reader, key) : NULL;
+    if (system != NULL) {
+        path = arena_format(arena, "systems.%s", system);
+        key = key->child;
+    }
     while (path != NULL && key != NULL) {
         path = arena_format(arena, "%s.%s", path, key->string);
         key = cJSON_IsObject(key) && cJSON_GetArraySize(key) == 1 ? key->child : NULL;
