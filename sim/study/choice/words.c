@@ -118,7 +118,8 @@ struct phrase choice_period_name(const struct choice *choice, uint32_t period) {
         return name;
     }
     if (words->starts_differ) {
-        return phrase_of("%s number %u", words->is_phase ? "period" : "fault", period);
+        const char *fault = words->has_stretches ? "worst time after fault" : "fault";
+        return phrase_of("%s number %u", words->is_phase ? "period" : fault, period);
     }
     if (words->is_phase) {
         return phrase_of("phase at %s", clock_words(words->from_s).text);
