@@ -48,9 +48,9 @@ struct phrase hot_key_words(const struct run *run, struct interval period) {
         }
         const struct key_work key = hottest_key(journal, i, period);
         if (key.messages > 1 && (double)key.busy >= hot_share * (double)(period.until - period.from)) {
-            return phrase_of("From %s to %s, one key has %s of the messages of %s. They run one after the other, and "
+            return phrase_of("%s, one key has %s of the messages of %s. They run one after the other, and "
                              "take %s of that time.",
-                             phrase_clock(period.from).text, phrase_clock(period.until).text,
+                             phrase_capital(phrase_span(period.from, period.until).text, NULL).text,
                              phrase_share((double)key.messages / key.of_all).text, source->name,
                              phrase_share((double)key.busy / (double)(period.until - period.from)).text);
         }

@@ -196,12 +196,11 @@ static bool tell_fault(const struct glance *glance, uint32_t system, struct note
     if (fault == NULL) {
         return false;
     }
-    *note = (struct note){
-        .system = system,
-        .title = fault_state_words(glance->run, fault),
-        .words = fault->end < glance->run->scenario->duration
-                     ? phrase_of("from %s to %s", phrase_clock(fault->start).text, phrase_clock(fault->end).text)
-                     : phrase_of("since %s", phrase_clock(fault->start).text)};
+    *note = (struct note){.system = system,
+                          .title = fault_state_words(glance->run, fault),
+                          .words = fault->end < glance->run->scenario->duration
+                                       ? phrase_span(fault->start, fault->end)
+                                       : phrase_of("since %s", phrase_clock(fault->start).text)};
     return true;
 }
 

@@ -273,12 +273,11 @@ static struct phrase phase_name(const struct scenario *scenario, const struct fa
 }
 
 static struct period_words describe_phase(const struct scenario *scenario, const struct fault_period *period) {
-    return (struct period_words){
-        .during = phrase_of("during %s", phase_name(scenario, period).text),
-        .span = phrase_of("from %s to %s", phrase_clock(period->from).text, phrase_clock(period->until).text),
-        .from_s = (double)period->from / 1e9,
-        .length_s = (double)(period->until - period->from) / 1e9,
-        .is_phase = true};
+    return (struct period_words){.during = phrase_of("during %s", phase_name(scenario, period).text),
+                                 .span = phrase_span(period->from, period->until),
+                                 .from_s = (double)period->from / 1e9,
+                                 .length_s = (double)(period->until - period->from) / 1e9,
+                                 .is_phase = true};
 }
 
 struct period_words periods_describe(const struct scenario *scenario, const struct fault_periods *periods,
@@ -331,7 +330,7 @@ struct period_words periods_describe(const struct scenario *scenario, const stru
     const bool has_span = is_exact && !is_instant && !is_sequel && !repeats, ends = period->until < scenario->duration;
     struct phrase span = during;
     if (has_span && ends) {
-        span = phrase_of("from %s to %s", phrase_clock(period->from).text, phrase_clock(period->until).text);
+        span = phrase_span(period->from, period->until);
     } else if (has_span) {
         span = phrase_of("from %s on", phrase_clock(period->from).text);
     }

@@ -47,7 +47,7 @@ static struct phrase during_fault(const struct scenario *scenario, const struct 
 
 struct phrase goal_window_words(const struct scenario *scenario, const struct expectation *goal) {
     if (goal->window == NULL && goal->until != 0) {
-        return phrase_of(" from %s to %s", phrase_clock(goal->from).text, phrase_clock(goal->until).text);
+        return phrase_of(" %s", phrase_span(goal->from, goal->until).text);
     }
     if (goal->window == NULL || strcmp(goal->window, "all") == 0) {
         return phrase_of("%s", "");

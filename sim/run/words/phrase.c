@@ -103,6 +103,14 @@ struct phrase phrase_clock(sim_time at) {
     return phrase_of(tenths > 0 ? "%lld.%lld s" : "%lld s", whole, tenths);
 }
 
+struct phrase phrase_span(sim_time from, sim_time until) {
+    const struct phrase first = phrase_clock(from), last = phrase_clock(until);
+    if (strcmp(first.text, last.text) == 0 && until > from) {
+        return phrase_of("for %s at %s", phrase_time(until - from).text, first.text);
+    }
+    return phrase_of("from %s to %s", first.text, last.text);
+}
+
 struct phrase phrase_value(enum unit unit, double value) {
     struct phrase phrase = {""};
     if (unit == UNIT_COUNT || unit == UNIT_RATE) {

@@ -20,6 +20,7 @@ struct phrase phrase_share(double share);                 /* "82%", "0.31%", "99
 struct phrase phrase_seconds(double seconds);             /* "0.25 ms", "6.1 ms", "183 ms", "1.4 s", "5 min" */
 struct phrase phrase_time(sim_time time);                 /* likewise */
 struct phrase phrase_clock(sim_time at);                  /* a time in a run: "0 s", "20.2 s", "2 min 10 s" */
+struct phrase phrase_span(sim_time from, sim_time until); /* "from 10 s to 20 s"; if short, "for 10 ms at 30 s" */
 struct phrase phrase_value(enum unit unit, double value); /* with three digits, so that it can stand beside a bound */
 
 /* In `pattern`, "{}" becomes `value`, "{*}" becomes `subject`, and "{is|are}" becomes one of its two parts. */

@@ -19,7 +19,7 @@ static struct phrase period_words(const struct run *run, struct interval period)
     if (period.until >= run->ended) {
         return phrase_of("from %s on", phrase_clock(period.from).text);
     }
-    return phrase_of("from %s to %s", phrase_clock(period.from).text, phrase_clock(period.until).text);
+    return phrase_span(period.from, period.until);
 }
 
 static sim_time length_of(struct interval period) {

@@ -20,6 +20,9 @@ START_TEST(numbers_have_few_digits) {
     expect(phrase_seconds(0.9998), "1 s");
     expect(phrase_clock(27500 * SIM_MILLISECOND), "27.5 s");
     expect(phrase_clock(130 * SIM_SECOND), "2 min 10 s");
+    expect(phrase_span(10 * SIM_SECOND, 20 * SIM_SECOND), "from 10 s to 20 s");
+    expect(phrase_span(30 * SIM_SECOND, 30010 * SIM_MILLISECOND), "for 10 ms at 30 s");
+    expect(phrase_span(7200 * SIM_SECOND, 7230 * SIM_SECOND), "for 30 s at 2 h");
     expect(phrase_share(0.8213), "82%");
     expect(phrase_share(0.9995), "99.95%");
 }

@@ -20,7 +20,7 @@ struct board board_of(const struct run *run, const struct facts *facts, const st
 /* The time over which the sentence and the goals are measured, unless they name another. */
 static struct phrase span_words(const struct board *board) {
     const struct scenario *scenario = board->run->scenario;
-    return phrase_of("from %s to %s", phrase_clock(scenario->warmup).text, phrase_clock(board->run->ended).text);
+    return phrase_span(scenario->warmup, board->run->ended);
 }
 
 static void put_sentence(const struct board *board, struct json_writer *json) {

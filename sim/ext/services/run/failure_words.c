@@ -83,9 +83,9 @@ struct phrase cold_cache_words(const struct run *run, struct interval period) {
     if (cache.misses < 2 * cache.best) {
         return phrase_of("The cache %s never gets warm: %s of its reads miss.", name, phrase_share(cache.misses).text);
     }
-    return phrase_of("The cache %s is still cold from %s to %s: %s of its reads miss, against %s when it is warm.",
-                     name, phrase_clock(period.from).text, phrase_clock(period.until).text,
-                     phrase_share(cache.misses).text, phrase_share(cache.best).text);
+    return phrase_of("The cache %s is still cold %s: %s of its reads miss, against %s when it is warm.", name,
+                     phrase_span(period.from, period.until).text, phrase_share(cache.misses).text,
+                     phrase_share(cache.best).text);
 }
 
 /* Misses add load, so they explain only what load can cause. */
