@@ -79,6 +79,7 @@ static void add_fullest(const struct capacity *capacity, struct text *out) {
     if (first == NULL) {
         text_add(out, "nothing that is measured");
     } else {
+        text_add(out, "%s", first->share < half_full ? "perhaps " : "");
         resource_words(first, out);
         text_add(out, ", %s%.0f%% busy", first->share < half_full ? "only " : "", 100 * first->share);
     }
