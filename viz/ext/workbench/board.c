@@ -91,8 +91,7 @@ static void put_glance(const struct run *run, const struct readings *readings, s
     struct glance glance = glance_at(run, readings, at);
     json_begin_object(json, NULL);
     json_put_string(json, "clock", phrase_clock(at).text);
-    json_put_format(json, "span", "from %s to %s", phrase_clock(glance.architecture->from).text,
-                    phrase_clock(glance.architecture->until).text);
+    json_put_string(json, "span", phrase_span(glance.architecture->from, glance.architecture->until).text);
     boxes_put(&glance, slow_s, json);
     put_note(&glance, json);
     json_end(json);
