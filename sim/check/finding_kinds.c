@@ -295,7 +295,7 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
                            .is_alarm = true},
     [FINDING_FAILURE_GONE] = {.name = "failure-gone",
                               .level = FINDING_WARNING,
-                              .sentence = "it failed when a hunt saved it, but this run does not",
+                              .sentence = "it failed when it was saved, but this run does not",
                               .meaning = "The saved scenario no longer fails, but the bug may still be there. After "
                                          "your model or Spacelike changes, the same seed can produce different events.",
                               .advice = "`spacelike hunt --fixed` searches for the same failure again.",

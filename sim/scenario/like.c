@@ -138,17 +138,3 @@ uint32_t like_servers_per_node(const cJSON *system) {
     uint32_t servers = has_replicas ? count_at(params, "replicas", 1 + count_at(params, "copies", 0)) : 1;
     return servers > 0 ? servers : 1;
 }
-
-bool like_has_corrected(const char *resolved, uint32_t edition) {
-    cJSON *root = cJSON_Parse(resolved);
-    const cJSON *system, *systems = json_get(root, "systems");
-    bool has_one = false;
-    cJSON_ArrayForEach(system, systems) {
-        const struct product *product = like_product(system);
-        if (product != NULL && product->corrected_in > edition && count_at(system, "nodes", product->nodes) > 1) {
-            has_one = true;
-        }
-    }
-    cJSON_Delete(root);
-    return has_one;
-}

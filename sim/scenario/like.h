@@ -15,9 +15,6 @@ void like_write_out(cJSON *system);
 /* Parses a scenario's resolved text, and writes out all its systems. Free with cJSON_Delete. */
 cJSON *like_parse(const char *resolved);
 
-/* Whether a scenario has several nodes of a product whose defaults have been corrected after this edition. */
-bool like_has_corrected(const char *resolved, uint32_t edition);
-
 /* For a system that is written out: whether its product counts brokers, and it has no node for applications. */
 bool like_has_only_brokers(const cJSON *system);
 

@@ -107,8 +107,6 @@ struct product {
     const struct product_driver *driver; /* NULL: its clients are those of the model */
     enum product_leader leader;
     bool is_for_regions; /* a design whose nodes are in several regions gets this row */
-    /* The edition of the defaults (BASELINE_DESIGN_DEFAULTS) that last changed its figures with several nodes; or 0. */
-    uint32_t corrected_in;
 };
 
 extern const struct product product_table[]; /* ends with a row without names */

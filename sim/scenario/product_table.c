@@ -994,7 +994,6 @@ const struct product product_table[] = {
      .settings = kafka,
      .options = kafka_options,
      .not_modelled = kafka_gaps,
-     .corrected_in = 5,
      .left =
          {[PRODUCT_YOURS] = "topics partitions tie_breakers", [PRODUCT_INNER] = "batch election_time request_timeout"},
      .source = "Apache Kafka 4, Configuration, https://kafka.apache.org/documentation/#configuration; "
@@ -1100,8 +1099,7 @@ const struct product product_table[] = {
                  "longer on slow disks, and that fewer writes "
                  "fail in a partition, and after a restart of all members.",
      .not_modelled = etcd_gaps,
-     .driver = &etcd_driver,
-     .corrected_in = 5},
+     .driver = &etcd_driver},
     {.names = "consul",
      .model = "raft",
      .how = "with keys, versions and leases",
@@ -1110,7 +1108,6 @@ const struct product product_table[] = {
      .settings = consul,
      .not_modelled = consul_gaps,
      .options = consul_options,
-     .corrected_in = 4,
      .left = HASHICORP_LEFT,
      .source = "Consul, Server resource requirements and Consistency modes, "
                "https://developer.hashicorp.com/consul/docs; agent/consul/config.go; hashicorp/raft 1.7.0, "
@@ -1184,15 +1181,13 @@ const struct product product_table[] = {
          "https://www.usenix.org/conference/osdi12/technical-sessions/presentation/corbett; Spanner, Region types, "
          "https://cloud.google.com/spanner/docs/region-types",
      .not_modelled = spanner_gaps,
-     .leader = PRODUCT_LEADER_RETURNS,
-     .corrected_in = 3},
+     .leader = PRODUCT_LEADER_RETURNS},
     {.names = "dynamo",
      .model = "quorum",
      .how = "without a leader, and with stand-ins for replicas that are down",
      .scenario = "pacelc/dynamo.json",
      .nodes = 5,
      .settings = dynamo,
-     .corrected_in = 3,
      .left = {[PRODUCT_IDLE] = "read_level write_level timestamps forwarding speculate_after",
               [PRODUCT_OFF] = "down_after hint_window",
               [PRODUCT_YOURS] = "coordinator scope placement members",
@@ -1214,8 +1209,7 @@ const struct product product_table[] = {
               [PRODUCT_UNKNOWN] = "failover_timeout heartbeat planned_switch replay"},
      .source = "M. Elhemali and others, Amazon DynamoDB, USENIX ATC 2022, "
                "https://www.usenix.org/conference/atc22/presentation/vig",
-     .not_modelled = dynamodb_gaps,
-     .corrected_in = 3},
+     .not_modelled = dynamodb_gaps},
     {.names = "dynamodb",
      .model = "multileader",
      .how = "for a global table, which a design over several regions gets",
@@ -1232,7 +1226,6 @@ const struct product product_table[] = {
      .scenario = "pacelc/cassandra.json",
      CASSANDRA_DEFAULTS,
      .not_modelled = cassandra_gaps,
-     .corrected_in = 5,
      .source =
          "Cassandra 4.1 and later, cassandra.yaml, https://github.com/apache/cassandra/blob/trunk/conf/cassandra.yaml; "
          "Java driver, reference.conf, https://github.com/apache/cassandra-java-driver"},
@@ -1250,7 +1243,6 @@ const struct product product_table[] = {
      .nodes = 5,
      .settings = riak,
      .not_modelled = riak_gaps,
-     .corrected_in = 3,
      .options = riak_options,
      .left = {[PRODUCT_OFF] = "hint_window",
               [PRODUCT_IDLE] = "read_level write_level timestamps forwarding speculate_after",
@@ -1272,7 +1264,6 @@ const struct product product_table[] = {
                  "down agree, except that writes and failovers take twice as long.",
      .not_modelled = mongodb_gaps,
      .driver = &mongodb_driver,
-     .corrected_in = 5,
      .left = {[PRODUCT_OFF] = "semi_sync_timeout failover_failure standby standbys",
               [PRODUCT_IDLE] = NO_LEVEL "staleness_bound failover_repair renew_every fence_after max_clock_drift_ppm",
               [PRODUCT_YOURS] = "reads leaders arbiters",
@@ -1297,8 +1288,7 @@ const struct product product_table[] = {
                "https://github.com/postgres/postgres/tree/REL_15_STABLE",
      .measured = "PostgreSQL 15.18 (results/real). Latencies, stale reads, commits, aborts and outages agree, except "
                  "that more serializable transactions abort, and that recovery from a power failure takes longer.",
-     .not_modelled = postgresql_gaps,
-     .corrected_in = 3},
+     .not_modelled = postgresql_gaps},
     {.names = "patroni",
      .model = "leader",
      .how = "with a primary that holds a lease in another store, and steps down without it",
@@ -1314,8 +1304,7 @@ const struct product product_table[] = {
      .source =
          "Patroni 3.0, config.py and ha.py, https://github.com/patroni/patroni; PostgreSQL 15, postgresql.conf.sample, "
          "https://github.com/postgres/postgres/tree/REL_15_STABLE",
-     .not_modelled = patroni_gaps,
-     .corrected_in = 3},
+     .not_modelled = patroni_gaps},
     {.names = "mysql",
      .model = "leader",
      .how = "with row locks, levels of isolation, and followers that copy its log",
@@ -1327,8 +1316,7 @@ const struct product product_table[] = {
          {[PRODUCT_IDLE] = NO_FAILOVER, [PRODUCT_YOURS] = "reads statement_time", [PRODUCT_INNER] = "heartbeat batch"},
      .source = "MySQL 8.4, Configuring Semisynchronous Replication, "
                "https://dev.mysql.com/doc/refman/8.4/en/replication-semisync-interface.html; " MYSQL_DEADLOCKS,
-     .not_modelled = mysql_gaps,
-     .corrected_in = 3},
+     .not_modelled = mysql_gaps},
     {.names = "postgresql postgres",
      .model = "transactions",
      .how = "on one server, for transactions that read ranges of keys",

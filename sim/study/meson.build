@@ -25,6 +25,7 @@ study_sources += ext_study
 # Sources that need processes, signals or SQLite, which a web page lacks.
 many_sources = [
   'baseline/baseline.c',
+  'baseline/baseline_excuse.c',
   'baseline/baseline_judge.c',
   'baseline/baseline_read.c',
   'baseline/baseline_seeds.c',

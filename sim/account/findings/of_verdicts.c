@@ -1,15 +1,16 @@
 /* Findings about checks and expectations: what is violated, undecided, excused or not checked. */
 #include "sim/account/findings/detectors.h"
 
+#include "sim/base/shell.h"
 #include "sim/check/checks.h"
 #include "sim/load/workload_kind.h"
 #include "sim/run/claimed.h"
 #include "sim/run/claims.h"
 #include "sim/run/lack.h"
-#include "sim/run/words/answer.h"
 #include "sim/run/words/check_scope.h"
 #include "sim/run/words/expectation.h"
 #include "sim/run/words/names.h"
+#include "sim/scenario/saved_failure.h"
 
 #include <string.h>
 
@@ -142,10 +143,23 @@ static void add_unclaimed_passes(const struct run *run, struct findings *finding
     }
 }
 
-static bool is_faded_find(const struct run *run) {
+/* A hunt's failure depends on luck. Any other saved failure is in doubt only after a correction. */
+static void add_gone_failure(const struct run *run, struct findings *findings) {
     const struct scenario *scenario = run->scenario;
-    return scenario->answer != NULL && strncmp(scenario->answer, FOUND_BY_HUNT, strlen(FOUND_BY_HUNT)) == 0 &&
-           run->verdict == VERDICT_HOLDS && !scenario->is_changed && !run->was_stopped && !scenario->origin.has_seed;
+    if (run->verdict != VERDICT_HOLDS || scenario->is_changed || run->was_stopped || scenario->origin.has_seed) {
+        return;
+    }
+    struct text detail = {0};
+    saved_failure_add_corrections(scenario, &detail);
+    if (detail.length > 0) {
+        text_add(&detail, ". To look for it again: spacelike hunt ");
+        shell_path(&detail, scenario->path);
+    }
+    const bool is_hunted =
+        scenario->answer != NULL && strncmp(scenario->answer, FOUND_BY_HUNT, strlen(FOUND_BY_HUNT)) == 0;
+    if (is_hunted || detail.length > 0) {
+        findings_add(findings, &(struct run_finding){.kind = FINDING_FAILURE_GONE, .detail = take_phrase(&detail)});
+    }
 }
 
 void detect_verdicts(const struct inquiry *inquiry, struct findings *findings) {
@@ -160,7 +174,5 @@ void detect_verdicts(const struct inquiry *inquiry, struct findings *findings) {
     add_unjudged_claims(run, findings);
     add_too_large(run, findings);
     add_unclaimed_passes(run, findings);
-    if (is_faded_find(run)) {
-        findings_add(findings, &(struct run_finding){.kind = FINDING_FAILURE_GONE});
-    }
+    add_gone_failure(run, findings);
 }

@@ -14,8 +14,6 @@
 #include "sim/host/stop.h"
 #include "sim/run/summary.h"
 #include "sim/scenario/designs.h"
-#include "sim/scenario/like.h"
-#include "sim/scenario/model_traits.h"
 #include "sim/study/sweep/points.h"
 
 #include <assert.h>
@@ -40,16 +38,21 @@ struct arguments {
     struct baseline_listener *listener; /* NULL: the results are printed */
     struct sweep_plan *plan;
     struct baseline *kept;     /* the saved baseline; NULL while a new one is being saved */
+    char *kept_revision;       /* its revision, as a setting */
     struct text out;           /* the new baseline, or the findings as JSON */
     struct json_writer writer; /* writes into `out` */
-    struct text save_again;    /* the command that renews the baseline */
-    uint32_t corrected;        /* number of scenarios whose changes may be due to corrected defaults */
-    uint32_t unknown;          /* number of scenarios that the baseline lacks */
-    uint32_t other_versions;   /* number of scenarios whose "version" has changed */
-    uint32_t without_regions;  /* number of scenarios whose figures by region it lacks */
-    uint32_t without_losses;   /* number of scenarios whose covered losses it lacks */
-    uint32_t without_stops;    /* number of scenarios whose stops it lacks */
-    const char **compared;     /* the names under which it has the scenarios that were compared */
+    char **paths;
+    int path_count;
+    bool is_blind;                  /* it has too few seeds for some scenario */
+    struct corrections_since since; /* of the scenario that is being compared */
+    uint32_t corrected;             /* number of scenarios with figures that a correction excuses */
+    uint32_t undone;                /* number of scenarios that were run with earlier defaults */
+    uint32_t unknown;               /* number of scenarios that the baseline lacks */
+    uint32_t other_versions;        /* number of scenarios whose "version" has changed */
+    uint32_t without_regions;       /* number of scenarios whose figures by region it lacks */
+    uint32_t without_losses;        /* number of scenarios whose covered losses it lacks */
+    uint32_t without_stops;         /* number of scenarios whose stops it lacks */
+    const char **compared;          /* the names under which it has the scenarios that were compared */
     uint32_t compared_count;
     uint32_t scenarios; /* number of scenarios done so far */
     struct summary_rows worse, better, others;
@@ -57,14 +60,6 @@ struct arguments {
 };
 
 /* ---- Findings ---- */
-
-static uint32_t count_uncorrected(const struct baseline_labels *labels) {
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < labels->count; i++) {
-        count += !labels->items[i].is_corrected;
-    }
-    return count;
-}
 
 static enum exit_status status_of(const struct baseline_outcome *outcome) {
     const struct baseline_result *result = &outcome->result;
@@ -91,20 +86,32 @@ static void put_changes(struct json_writer *json, const struct baseline_result *
             json_put_string(json, "window", it->window);
             json_put_number(json, "was", it->was);
             json_put_number(json, "is", it->is);
+            json_put_bool(json, "corrected", baseline_is_excused(result, it));
             json_end(json);
         }
     }
     json_end(json);
 }
 
-static void add_json(struct json_writer *json, const char *path, const struct baseline_result *result,
-                     const struct baseline_labels *labels, const struct findings *findings, uint64_t crashed) {
+static void put_corrections(struct json_writer *json, struct corrections_since since) {
+    json_begin_array(json, "corrections");
+    for (uint64_t left = since.defaults | since.mechanisms; left != 0; left &= left - 1) {
+        json_put_string(json, NULL, corrections[__builtin_ctzll(left)].name);
+    }
+    json_end(json);
+}
+
+static void add_json(struct json_writer *json, const struct baseline_outcome *outcome, const struct findings *findings,
+                     uint64_t crashed) {
+    const struct baseline_result *result = &outcome->result;
+    const struct baseline_labels *labels = &outcome->labels;
     json_begin_object(json, NULL);
-    json_put_string(json, "scenario", path);
+    json_put_string(json, "scenario", outcome->name);
     json_put_bool(json, "known", result->is_known);
     json_put_string(json, "kept_as", result->kept_as);
     json_put_bool(json, "changed", result->is_changed);
     json_put_bool(json, "corrected", result->corrected != 0);
+    put_corrections(json, outcome->since);
     json_put_bool(json, "version_changed", result->version != result->kept_version);
     json_put_bool(json, "exact", result->is_exact);
     json_put_count(json, "compared", result->compared);
@@ -144,6 +151,8 @@ static void tell_listener(const struct arguments *arguments, const struct baseli
     baseline_add_changes(outcome, true, "", &lines);
     if (status != EXIT_BROKE) {
         baseline_add_heading(outcome, &lines);
+    } else {
+        baseline_add_corrections(outcome, &lines);
     }
     if (status != EXIT_HELD) {
         text_add(&lines, "replay: ");
@@ -152,6 +161,8 @@ static void tell_listener(const struct arguments *arguments, const struct baseli
         text_add(&lines, "%s%s\n", arguments->large ? " --large" : "", summary_plugins());
     } else if (outcome->result.finding_count + outcome->labels.count > 0 || outcome->result.is_changed) {
         baseline_add_heading(outcome, &listener->notes);
+    } else {
+        baseline_add_corrections(outcome, &listener->notes);
     }
     baseline_add_changes(outcome, false, "", &lines);
     listener->judged(listener->context, outcome->name, status, lines.bytes, wall_s);
@@ -177,9 +188,9 @@ static void add_rows(struct arguments *arguments, const struct baseline_outcome 
     }
     if (status_of(outcome) == EXIT_INCONCLUSIVE) {
         add_row(&arguments->others, (const char *[]){"not compared, which fails the job", path, "", "", "", ""});
-    } else if (result->corrected != 0) {
+    } else if ((result->corrected | outcome->since.defaults) != 0) {
         add_row(&arguments->others,
-                (const char *[]){"defaults corrected: save the baseline again", path, "", "", "", ""});
+                (const char *[]){"Spacelike was corrected: save the baseline again", path, "", "", "", ""});
     } else if (result->is_changed) {
         add_row(&arguments->others, (const char *[]){"scenario changed", path, "", "", "", ""});
     }
@@ -188,7 +199,7 @@ static void add_rows(struct arguments *arguments, const struct baseline_outcome 
         struct summary_rows *harmless = it->change == BASELINE_BETTER ? &arguments->better : &arguments->others;
         const struct baseline_words words = baseline_words_of(outcome->scenario, it);
         add_row(baseline_fails(result, it) ? &arguments->worse : harmless,
-                (const char *[]){baseline_change_word(it->change), path, words.figure.text, words.when.text,
+                (const char *[]){baseline_finding_word(result, it), path, words.figure.text, words.when.text,
                                  words.was.text, words.is.text});
     }
 }
@@ -228,6 +239,28 @@ static bool is_gone(const struct arguments *arguments, const char *name) {
     return !exists || has_sibling;
 }
 
+static void add_save_command(const struct arguments *arguments, struct text *out) {
+    const struct sweep_plan *plan = arguments->plan;
+    command_add(out, "baseline save", arguments->paths[0]);
+    for (int i = 1; i < arguments->path_count; i++) {
+        text_add(out, " ");
+        shell_word(out, arguments->paths[i]);
+    }
+    text_add(out, " --file ");
+    shell_word(out, arguments->file);
+    const bool are_too_few =
+        plan->options.seed_last - plan->options.seed_first + 1 < USUAL_SEEDS && arguments->is_blind;
+    if (!are_too_few && (plan->options.seed_first != 1 || plan->options.seed_last != USUAL_SEEDS)) {
+        text_add(out, " --seeds %" PRIu64 "-%" PRIu64, plan->options.seed_first, plan->options.seed_last);
+    }
+    text_add(out, "%s", arguments->large ? " --large" : "");
+    for (uint32_t i = 0; i < plan->metric_count; i++) {
+        text_add(out, " --metric ");
+        shell_word(out, plan->metrics[i]);
+    }
+    text_add(out, "%s\n", summary_plugins());
+}
+
 /* Adds a line for each reason to save the baseline again, and then the command. */
 static void add_cures(struct arguments *arguments, struct text *out) {
     const char *name;
@@ -256,21 +289,29 @@ static void add_cures(struct arguments *arguments, struct text *out) {
     }
     if (arguments->corrected > 0) {
         text_add(out,
-                 "In %" PRIu32 " scenario%s, the baseline does not guard the figures that corrected defaults may have "
+                 "In %" PRIu32 " scenario%s, the baseline does not guard the figures that corrections may have "
                  "changed.\n",
                  arguments->corrected, arguments->corrected == 1 ? "" : "s");
     }
+    if (arguments->undone > 0) {
+        text_add(out,
+                 "In %" PRIu32
+                 " scenario%s, the baseline guards the figures of earlier defaults, not those of today's.\n",
+                 arguments->undone, arguments->undone == 1 ? "" : "s");
+    }
     if (out->length > 0 || arguments->worse.count > 0) {
-        text_add(out, "%s, save the baseline again:\n  %s\n",
-                 arguments->worse.count > 0 ? "If you accept what became worse" : "To mend that",
-                 arguments->save_again.bytes);
+        text_add(out, "%s, save the baseline again:\n  ",
+                 arguments->worse.count > 0 ? "If you accept what became worse" : "To mend that");
+        add_save_command(arguments, out);
     }
 }
 
 static void note_compared(struct arguments *arguments, const struct baseline_outcome *outcome) {
     const struct baseline_result *result = &outcome->result;
     arguments->unknown += status_of(outcome) == EXIT_INCONCLUSIVE;
+    arguments->is_blind |= result->is_blind;
     arguments->corrected += result->corrected != 0;
+    arguments->undone += result->is_known && outcome->since.defaults != 0;
     arguments->without_stops += result->lacks_stops;
     arguments->other_versions += result->version != result->kept_version;
     arguments->without_regions += result->lacks_regions;
@@ -283,73 +324,20 @@ static void note_compared(struct arguments *arguments, const struct baseline_out
 
 /* ---- One scenario ---- */
 
-/* Whether a read may have to reach more replicas than it has asked, even if they all agree. */
-static bool writes_back_initial_values(const struct scenario *scenario) {
-    static const char *const settings[] = {"read_level=counts write_level=counts r<w",
-                                           "read_level=counts write_level=quorum|local_quorum|each_quorum|all r<n",
-                                           "read_level=one|quorum|local_quorum|each_quorum write_level=counts 1<w",
-                                           "read_level=one write_level=quorum|local_quorum|each_quorum|all",
-                                           "read_level=local_quorum write_level=quorum|each_quorum|all",
-                                           "read_level=quorum write_level=local_quorum|each_quorum|all",
-                                           "read_level=each_quorum write_level=all"};
-    bool changes_ring = false; /* then a read must reach both rings */
-    for (uint32_t i = 0; i < scenario->fault_count; i++) {
-        changes_ring = changes_ring || fault_kinds[scenario->faults[i].kind].acts_on == FAULT_ON_MEMBERS;
-    }
-    for (const struct system_config *it = scenario->systems; it < scenario->systems + scenario->system_count; it++) {
-        const struct traits traits = {.model = it->model, .params = it->params};
-        if (changes_ring && traits_apply(&traits, "read_repair=blocking|write_back")) {
+static bool has_worse_metric(const struct baseline_result *result) {
+    for (uint32_t i = 0; i < result->finding_count; i++) {
+        if (result->findings[i].change == BASELINE_WORSE && baseline_fails(result, &result->findings[i])) {
             return true;
-        }
-        for (size_t i = 0; i < sizeof settings / sizeof settings[0]; i++) {
-            if (traits_apply(&traits, "read_repair=write_back") && traits_apply(&traits, settings[i])) {
-                return true;
-            }
         }
     }
     return false;
 }
 
-/* The figures that defaults may have changed which were corrected after this edition. What is filled into a design
- * changes its hash. What a product stands for does not. */
-static uint32_t find_corrected(const struct baseline_outcome *outcome, uint32_t defaults) {
-    /* The editions of the defaults that last changed what is filled in, when clients start, their driver and retries,
-     * and how quorums read an initial value. */
-    enum { FILLING_CORRECTED_IN = 3, START_CORRECTED_IN = 4, CLIENTS_CORRECTED_IN = 5, READS_CORRECTED_IN = 5 };
-    const struct scenario *scenario = outcome->scenario;
-    const struct baseline_result *result = &outcome->result;
-    if (!result->is_changed) {
-        const bool is_worse = baseline_count_worse(result) > 0 || count_uncorrected(&outcome->labels) > 0;
-        const bool reads_differ = defaults < READS_CORRECTED_IN && writes_back_initial_values(scenario);
-        return is_worse && (reads_differ || like_has_corrected(scenario->resolved, defaults)) ? FIGURES_ALL : 0;
-    }
-    if (result->version != result->kept_version) {
-        return 0;
-    }
-    const bool has_designs = scenario->designs.count > 0;
-    const bool waits = scenario->workload_count > 0 && scenario->workloads[0].ready_by > 0;
-    uint32_t figures = 0;
-    if (defaults < FILLING_CORRECTED_IN && has_designs && scenario->designs.own_defaults[0] != '\0') {
-        figures |= FIGURES_ALL;
-    }
-    if (defaults < START_CORRECTED_IN && has_designs && waits) {
-        figures |= FIGURES_OF_NORMAL;
-    }
-    if (defaults < CLIENTS_CORRECTED_IN && (scenario->designs.follows_driver || scenario->designs.fills_deadline)) {
-        figures |= FIGURES_OF_NORMAL | FIGURES_OF_FAULTS;
-    }
-    return figures;
-}
-
-static bool has_worse_metric(const struct baseline_outcome *outcome, uint32_t defaults) {
-    struct baseline_result result = outcome->result;
-    result.corrected = find_corrected(outcome, defaults);
-    for (uint32_t i = 0; i < result.finding_count; i++) {
-        if (result.findings[i].change == BASELINE_WORSE && baseline_fails(&result, &result.findings[i])) {
-            return true;
-        }
-    }
-    return false;
+static bool compare_figures(const struct arguments *arguments, struct store *store, struct baseline_result *result,
+                            struct text *error) {
+    const bool is_good = baseline_compare(arguments->kept, store, arguments->band, result, error);
+    baseline_excuse(result, arguments->since.mechanisms);
+    return is_good;
 }
 
 /* Adds seeds for as long as a figure needs them, unless another one has already failed the check. */
@@ -360,13 +348,12 @@ static bool compare_enough(const struct arguments *arguments, struct sweeping *s
     if (saved > sweeping->result.runs && !sweeping_extend(sweeping, saved)) {
         return false;
     }
-    bool is_good = baseline_compare(arguments->kept, sweeping->store, arguments->band, result, error) &&
+    bool is_good = compare_figures(arguments, sweeping->store, result, error) &&
                    baseline_compare_labels(arguments->kept, sweeping->store, &outcome->labels, error);
     while (is_good && result->wanted > 0 && !result->is_blind && sweeping->result.crashed == 0 &&
-           !has_worse_metric(outcome, baseline_defaults(arguments->kept)) &&
-           sweeping_extend(sweeping, result->wanted)) {
+           !has_worse_metric(result) && sweeping_extend(sweeping, result->wanted)) {
         baseline_free_result(result);
-        is_good = baseline_compare(arguments->kept, sweeping->store, arguments->band, result, error);
+        is_good = compare_figures(arguments, sweeping->store, result, error);
     }
     return is_good;
 }
@@ -374,22 +361,20 @@ static bool compare_enough(const struct arguments *arguments, struct sweeping *s
 static enum exit_status compare_one(struct arguments *arguments, struct sweeping *sweeping, struct text *error) {
     const double start_s = wall_seconds() - sweeping->wall_s;
     char *path = baseline_name(sweeping->store);
-    struct baseline_outcome outcome = {.name = path, .scenario = sweeping->scenario};
+    struct baseline_outcome outcome = {.name = path, .scenario = sweeping->scenario, .since = arguments->since};
     enum exit_status status = EXIT_INPUT;
     struct point_summary *summaries = NULL;
     uint64_t points = 0;
     const bool is_good = compare_enough(arguments, sweeping, &outcome, error) &&
                          points_read(sweeping->store, &summaries, &points, error);
     if (is_good && sweeping->stopped == 0 && points > 0) {
-        outcome.result.corrected = find_corrected(&outcome, baseline_defaults(arguments->kept));
         status = status_of(&outcome);
         note_compared(arguments, &outcome);
         add_rows(arguments, &outcome);
         if (arguments->listener != NULL) {
             tell_listener(arguments, &outcome, wall_seconds() - start_s);
         } else if (arguments->json) {
-            add_json(&arguments->writer, path, &outcome.result, &outcome.labels, summaries->findings,
-                     sweeping->result.crashed);
+            add_json(&arguments->writer, &outcome, summaries->findings, sweeping->result.crashed);
         } else {
             print_outcome(&outcome, summaries->findings);
         }
@@ -458,6 +443,23 @@ static enum exit_status save_or_compare(struct arguments *arguments, struct swee
     return status;
 }
 
+/* A scenario is run with the defaults that its baseline had. So a corrected default excuses no figure. */
+static enum exit_status undo_defaults(struct arguments *arguments, struct sweeping *sweeping) {
+    arguments->since = corrections_since(sweeping->scenario, baseline_revision(arguments->kept));
+    if (arguments->since.defaults == 0) {
+        return EXIT_HELD;
+    }
+    struct text errors = {0};
+    assert(sweeping->options.set_count == 0);
+    sweeping->options.sets = (const char *const *)&arguments->kept_revision;
+    sweeping->options.set_count = 1;
+    scenario_free(sweeping->scenario);
+    sweeping->scenario = sweep_read(&sweeping->options, 0, &errors);
+    fputs(errors.length > 0 ? errors.bytes : "", stderr);
+    text_free(&errors);
+    return sweeping->scenario != NULL ? EXIT_HELD : EXIT_INPUT;
+}
+
 static enum exit_status take_scenario(struct arguments *arguments, const struct sweep_plan *plan, const char *path);
 
 static enum exit_status take_designs(struct arguments *arguments, const struct scenario *scenario) {
@@ -480,7 +482,8 @@ static enum exit_status take_scenario(struct arguments *arguments, const struct 
         status = take_designs(arguments, sweeping.scenario);
     } else if (is_read) {
         sweeping.shows_part = sweeping.takes_more = true;
-        status = sweeping_run(&sweeping, SWEEP_UNKEPT);
+        status = arguments->kept != NULL ? undo_defaults(arguments, &sweeping) : status;
+        status = status == EXIT_HELD ? sweeping_run(&sweeping, SWEEP_UNKEPT) : status;
         status = status == EXIT_HELD ? save_or_compare(arguments, &sweeping) : status;
         arguments->stopped = sweeping.stopped;
     }
@@ -577,31 +580,10 @@ static enum exit_status take_all(struct arguments *arguments, const struct path_
     return arguments->kept == NULL ? exit_worse(status, write_baseline(arguments)) : status;
 }
 
-static void write_save_command(struct arguments *arguments, char **paths, int count) {
-    const struct sweep_plan *plan = arguments->plan;
-    struct text *out = &arguments->save_again;
-    command_add(out, "baseline save", paths[0]);
-    for (int i = 1; i < count; i++) {
-        text_add(out, " ");
-        shell_word(out, paths[i]);
-    }
-    text_add(out, " --file ");
-    shell_word(out, arguments->file);
-    if (plan->options.seed_first != 1 || plan->options.seed_last != USUAL_SEEDS) {
-        text_add(out, " --seeds %" PRIu64 "-%" PRIu64, plan->options.seed_first, plan->options.seed_last);
-    }
-    text_add(out, "%s", arguments->large ? " --large" : "");
-    for (uint32_t i = 0; i < plan->metric_count; i++) {
-        text_add(out, " --metric ");
-        shell_word(out, plan->metrics[i]);
-    }
-    text_add(out, "%s", summary_plugins());
-}
-
-static void tell_unreadable(struct arguments *arguments, struct text *error, char **paths, int count) {
+static void tell_unreadable(struct arguments *arguments, struct text *error) {
     if (access(arguments->file, F_OK) != 0) {
-        write_save_command(arguments, paths, count);
-        text_add(error, "To write it: %s\n", arguments->save_again.bytes);
+        text_add(error, "To write it: ");
+        add_save_command(arguments, error);
     }
     if (arguments->listener == NULL) {
         fprintf(stderr, "spacelike %s: %s", arguments->command, error->bytes);
@@ -617,15 +599,17 @@ static enum exit_status save_or_check(struct arguments *arguments, bool is_check
     struct path_list list = {0};
     enum exit_status status = EXIT_HELD;
     struct sweep_options *options = &arguments->plan->options;
+    arguments->paths = paths;
+    arguments->path_count = count;
     arguments->plan->skips_lacking = options->is_by_region = options->uncovers_losses = options->has_findings = true;
     if (is_check) {
         arguments->kept = baseline_read(arguments->file, &error);
         if (arguments->kept == NULL) {
-            tell_unreadable(arguments, &error, paths, count);
+            tell_unreadable(arguments, &error);
             status = EXIT_INPUT;
         } else {
             baseline_seeds(arguments->kept, &options->seed_first, &options->seed_last);
-            write_save_command(arguments, paths, count);
+            arguments->kept_revision = memory_format(REVISION_SETTING "%u", baseline_revision(arguments->kept));
         }
     }
     status = status == EXIT_HELD ? paths_find(arguments->command, &list, paths, count) : status;
@@ -638,9 +622,9 @@ static enum exit_status save_or_check(struct arguments *arguments, bool is_check
     status = status == EXIT_HELD ? take_all(arguments, &list) : status;
     baseline_free(arguments->kept);
     paths_free(&list);
+    free(arguments->kept_revision);
     free(arguments->compared);
     text_free(&arguments->out);
-    text_free(&arguments->save_again);
     text_free(&arguments->worse.text);
     text_free(&arguments->better.text);
     text_free(&arguments->others.text);

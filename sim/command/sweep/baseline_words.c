@@ -23,15 +23,21 @@ const char *baseline_change_word(enum baseline_change change) {
     return words[change];
 }
 
-bool baseline_is_worse(enum baseline_change change) {
+static bool baseline_is_worse(enum baseline_change change) {
     return change == BASELINE_WORSE || change == BASELINE_DIFFERS || change == BASELINE_GONE ||
            change == BASELINE_WARNED;
 }
 
-uint32_t baseline_count_worse(const struct baseline_result *result) {
+const char *baseline_finding_word(const struct baseline_result *result, const struct baseline_finding *finding) {
+    const bool is_corrected = baseline_is_worse(finding->change) && baseline_is_excused(result, finding);
+    return is_corrected ? "corrected" : baseline_change_word(finding->change);
+}
+
+static uint32_t count_worse(const struct baseline_result *result, bool are_excused) {
     uint32_t worse = 0;
     for (uint32_t i = 0; i < result->finding_count; i++) {
-        worse += baseline_is_worse(result->findings[i].change);
+        const struct baseline_finding *it = &result->findings[i];
+        worse += baseline_is_worse(it->change) && baseline_is_excused(result, it) == are_excused;
     }
     return worse;
 }
@@ -41,7 +47,7 @@ bool baseline_fails(const struct baseline_result *result, const struct baseline_
 }
 
 bool baseline_label_fails(const struct baseline_result *result, const struct baseline_label *label) {
-    return !label->is_corrected && (result->corrected & (FIGURES_OF_NORMAL | FIGURES_OF_FAULTS)) == 0;
+    return !label->is_corrected && !baseline_excuses_labels(result);
 }
 
 static uint32_t count_of(const struct baseline_result *result, enum baseline_change change) {
@@ -149,7 +155,7 @@ static void add_change(const struct baseline_outcome *outcome, const struct base
         return;
     }
     const struct baseline_words words = baseline_words_of(outcome->scenario, finding);
-    text_add(out, "%s: %s", baseline_change_word(finding->change), words.figure.text);
+    text_add(out, "%s: %s", baseline_finding_word(&outcome->result, finding), words.figure.text);
     if (finding->change != BASELINE_WARNED) {
         text_add(out, " %s", words.when.text);
     }
@@ -191,6 +197,21 @@ void baseline_add_changes(const struct baseline_outcome *outcome, bool are_failu
     }
 }
 
+void baseline_add_corrections(const struct baseline_outcome *outcome, struct text *out) {
+    const struct baseline_result *result = &outcome->result;
+    if (outcome->since.defaults != 0) {
+        text_add(out, "%s: run with the defaults of the baseline, from before ", outcome->name);
+        corrections_add_names(outcome->since.defaults, out);
+        text_add(out, "\n");
+    }
+    const uint64_t mechanisms = result->is_changed ? outcome->since.mechanisms : result->corrected;
+    if (mechanisms != 0) {
+        text_add(out, "%s: since the baseline was saved, ", outcome->name);
+        corrections_add_names(mechanisms, out);
+        text_add(out, " may have changed its figures%s\n", result->corrected == 0 ? " too" : "");
+    }
+}
+
 void baseline_add_heading(const struct baseline_outcome *outcome, struct text *out) {
     const struct baseline_result *result = &outcome->result;
     const char *name = outcome->name;
@@ -205,9 +226,8 @@ void baseline_add_heading(const struct baseline_outcome *outcome, struct text *o
         text_add(out, "%s: %s since the baseline was saved\n", name,
                  result->corrected != 0 ? "the defaults of designs have been corrected, or the scenario has changed,"
                                         : "the scenario has changed");
-    } else if (result->corrected != 0) {
-        text_add(out, "%s: the defaults of its products have been corrected since the baseline was saved\n", name);
     }
+    baseline_add_corrections(outcome, out);
     if (result->is_blind) {
         text_add(out, "%s: not compared, because the baseline has too few seeds to tell a change from luck\n", name);
         return;
@@ -226,8 +246,11 @@ void baseline_add_heading(const struct baseline_outcome *outcome, struct text *o
     } else if (result->finding_count == 0) {
         text_add(out, " within the bands");
     }
-    text_add(out, ", %" PRIu32 " worse, %" PRIu32 " better", baseline_count_worse(result),
+    text_add(out, ", %" PRIu32 " worse, %" PRIu32 " better", count_worse(result, false),
              count_of(result, BASELINE_BETTER));
+    if (count_worse(result, true) > 0) {
+        text_add(out, ", %" PRIu32 " corrected", count_worse(result, true));
+    }
     if (undecided > 0) {
         text_add(out, ", %" PRIu32 " moved but undecided", undecided);
     }

@@ -3,19 +3,20 @@
 #define SIM_COMMAND_SWEEP_BASELINE_WORDS_H
 
 #include "sim/run/words/phrase.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/corrections.h"
 #include "sim/study/baseline/baseline.h"
 
 struct baseline_outcome {
     const char *name; /* of the scenario in the baseline */
     const struct scenario *scenario;
+    struct corrections_since since; /* the baseline was saved; it was run without those of defaults */
     struct baseline_result result;
     struct baseline_labels labels;
 };
 
 const char *baseline_change_word(enum baseline_change change);
-bool baseline_is_worse(enum baseline_change change);
-uint32_t baseline_count_worse(const struct baseline_result *result);
+/* The same, but "corrected" for a worse figure that a correction excuses. */
+const char *baseline_finding_word(const struct baseline_result *result, const struct baseline_finding *finding);
 bool baseline_fails(const struct baseline_result *result, const struct baseline_finding *finding);
 bool baseline_label_fails(const struct baseline_result *result, const struct baseline_label *label);
 
@@ -27,6 +28,7 @@ struct baseline_words baseline_words_of(const struct scenario *scenario, const s
 
 /* These append lines. The first says how the scenario was compared, and counts the changes. */
 void baseline_add_heading(const struct baseline_outcome *outcome, struct text *out);
+void baseline_add_corrections(const struct baseline_outcome *outcome, struct text *out); /* a part of that heading */
 /* A line for each change that fails the check, or for each other one. */
 void baseline_add_changes(const struct baseline_outcome *outcome, bool are_failures, const char *indent,
                           struct text *out);

@@ -4,8 +4,6 @@
 
 #include "sim/run/run.h"
 
-#define FOUND_BY_HUNT "Found by a hunt with seed " /* begins the answer of a saved failure */
-
 /* Adds the answer of a concluded run to `out`, and returns its text; NULL: the scenario has no answer. A metric without
  * samples is "?". Everything that shows an answer takes it from here. */
 const char *answer_of_run(const struct run *run, struct text *out);

@@ -4,6 +4,8 @@
 #include "sim/base/memory.h"
 #include "sim/measure/direction.h"
 #include "sim/measure/metric.h"
+#include "sim/scenario/corrections.h"
+#include "sim/scenario/designs.h"
 #include "sim/scenario/version.h"
 #include "sim/statistics/statistics.h"
 #include "sim/study/baseline/baseline_judge.h"
@@ -18,7 +20,8 @@
 
 char *baseline_name(struct store *store) {
     cJSON *sets = cJSON_Parse(store_provenance(store, "sets"));
-    const char *design = cJSON_GetStringValue(cJSON_GetArrayItem(sets, 0)); /* a baseline has no other settings */
+    const char *last = cJSON_GetStringValue(cJSON_GetArrayItem(sets, cJSON_GetArraySize(sets) - 1));
+    const char *design = last != NULL && designs_named_by(last) != NULL ? last : NULL;
     const char *path = store_provenance(store, "scenario");
     char *name = design != NULL ? memory_format("%s %s", path, design) : memory_text(path);
     cJSON_Delete(sets);
@@ -74,6 +77,10 @@ static uint32_t version_of_store(struct store *store) {
     return version;
 }
 
+static uint32_t revision_of_store(struct store *store) {
+    return corrections_revision_of_text(store_provenance(store, "scenario_text"));
+}
+
 /* ---- Writing ---- */
 
 void baseline_begin(struct json_writer *json, const char *version, const char *commit, uint64_t first, uint64_t last) {
@@ -81,7 +88,7 @@ void baseline_begin(struct json_writer *json, const char *version, const char *c
     json_put_count(json, "schema", BASELINE_FORMAT);
     json_put_string(json, "version", version);
     json_put_string(json, "commit", commit);
-    json_put_count(json, "design_defaults", BASELINE_DESIGN_DEFAULTS);
+    json_put_count(json, "design_defaults", corrections_newest()); /* the released name of the revision */
     json_put_bool(json, "by_region", true);
     json_begin_array(
         json,
@@ -176,6 +183,7 @@ bool baseline_add(struct json_writer *json, struct store *store, struct text *er
     free(name);
     json_put_string(json, "hash", store_provenance(store, "scenario_hash"));
     json_put_count(json, "scenario_version", version_of_store(store));
+    json_put_count(json, "revision", revision_of_store(store));
     bool is_good = write_traces(json, "traces", store, error) && write_summary(json, store, error);
     json_begin_object_lines(json, "metrics");
     is_good = is_good && store_query(store,
@@ -261,12 +269,12 @@ static void compare_exactly(struct baseline_result *result, const char *metric, 
     }
 }
 
-uint32_t baseline_defaults(const struct baseline *baseline) {
-    const double edition = cJSON_GetNumberValue(json_get(baseline->stored.tree, "design_defaults"));
-    if (edition >= BASELINE_DESIGN_DEFAULTS) {
-        return BASELINE_DESIGN_DEFAULTS;
+uint32_t baseline_revision(const struct baseline *baseline) {
+    const double revision = cJSON_GetNumberValue(json_get(baseline->stored.tree, "design_defaults"));
+    if (revision >= corrections_newest()) {
+        return corrections_newest();
     }
-    return edition >= 1 ? (uint32_t)edition : 1;
+    return revision >= 1 ? (uint32_t)revision : 1;
 }
 
 /* ---- Compared metrics ---- */
@@ -433,7 +441,7 @@ bool baseline_compare(const struct baseline *baseline, struct store *store, doub
     result->kept_as = kept->string;
     result->kept_version = version_in(kept, "scenario_version");
     result->version = version_of_store(store);
-    result->is_exact = !result->is_changed &&
+    result->is_exact = !result->is_changed && corrections_revision_of(kept) == revision_of_store(store) &&
                        strcmp(text_of(baseline->stored.tree, "version"), store_provenance(store, "version")) == 0 &&
                        strcmp(text_of(baseline->stored.tree, "commit"), store_provenance(store, "commit")) == 0;
     const cJSON *metrics = json_get(kept, "metrics");
@@ -482,25 +490,6 @@ bool baseline_compare(const struct baseline *baseline, struct store *store, doub
     return is_good;
 }
 
-static bool is_window_of(const char *window, const char *period) {
-    const size_t length = strlen(period);
-    return strncmp(window, period, length) == 0 && (window[length] == '\0' || window[length] == ' ');
-}
-
-bool baseline_is_excused(const struct baseline_result *result, const struct baseline_finding *finding) {
-    uint32_t figures = FIGURES_OF_FAULTS;
-    if (strstr(finding->metric, "election.") != NULL) {
-        figures = FIGURES_OF_ELECTIONS;
-    } else if (is_window_of(finding->window, WINDOW_NORMAL)) {
-        figures = FIGURES_OF_NORMAL;
-    } else if (is_window_of(finding->window, "all") || is_window_of(finding->window, "connected")) {
-        figures = FIGURES_OF_NORMAL | FIGURES_OF_FAULTS;
-    }
-    return (result->corrected & figures) != 0;
-}
-
-enum { LABELS_CORRECTED_IN = 4 }; /* the edition of the defaults since which settings can make a design EL */
-
 /* Whether the runs give the old label if the design's settings are left aside, as they once were. */
 static bool was_measured(struct pacelc_evidence evidence, const char *old) {
     evidence.lax_runs = 0;
@@ -524,7 +513,7 @@ bool baseline_compare_labels(const struct baseline *baseline, struct store *stor
             struct baseline_label *label = &changed->items[changed->count++];
             *label = (struct baseline_label){.system = old->string, .was = old->valuestring};
             snprintf(label->is, sizeof label->is, "%s", now.label);
-            label->is_corrected = baseline_defaults(baseline) < LABELS_CORRECTED_IN &&
+            label->is_corrected = baseline_revision(baseline) < correction_revision("lax-label") &&
                                   was_measured(points->labels[i].evidence, label->was);
         }
     }

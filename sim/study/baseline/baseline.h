@@ -30,14 +30,6 @@ enum baseline_change {
     BASELINE_REMOVED /* the changed scenario does not measure it; if operations fail, their availability shows that */
 };
 
-/* The figures that a correction of the defaults can change. Those of the whole run belong to both of the first two. */
-enum baseline_figures {
-    FIGURES_OF_NORMAL = 1,
-    FIGURES_OF_FAULTS = 2, /* and of phases */
-    FIGURES_OF_ELECTIONS = 4,
-    FIGURES_ALL = 7
-};
-
 struct baseline_finding {
     enum baseline_change change;
     char *metric, *window; /* for BASELINE_DIFFERS, "trace" if the traces differ */
@@ -47,16 +39,16 @@ struct baseline_finding {
 struct baseline_result {
     struct baseline_finding *findings;
     uint32_t finding_count;
-    uint64_t compared;              /* number of values compared */
-    bool is_exact;                  /* same version and commit: all results had to be equal */
-    bool is_known;                  /* the baseline has this scenario */
-    const char *kept_as;            /* under this name, which lasts as long as the baseline */
-    bool lacks_regions;             /* it was saved without the figures by region that this scenario has */
-    bool lacks_losses;              /* writes are lost, and it was saved without the losses that later writes hide */
-    bool is_changed;                /* the scenario itself has changed */
-    bool lacks_stops;               /* it was saved without the table of service and the warnings */
-    uint32_t corrected;             /* set by the caller: the figures that corrected defaults may have changed */
-    bool is_blind;                  /* the baseline has too few seeds to tell a change from randomness */
+    uint64_t compared;   /* number of values compared */
+    bool is_exact;       /* same version and commit: all results had to be equal */
+    bool is_known;       /* the baseline has this scenario */
+    const char *kept_as; /* under this name, which lasts as long as the baseline */
+    bool lacks_regions;  /* it was saved without the figures by region that this scenario has */
+    bool lacks_losses;   /* writes are lost, and it was saved without the losses that later writes hide */
+    bool is_changed;     /* the scenario itself has changed */
+    bool lacks_stops;    /* it was saved without the table of service and the warnings */
+    uint64_t corrected;  /* rows of sim/scenario/corrections.h that excuse figures; baseline_excuse sets it */
+    bool is_blind;       /* the baseline has too few seeds to tell a change from randomness */
     uint32_t version, kept_version; /* of the scenario: now, and when the baseline was saved */
     uint64_t wanted;                /* number of seeds of this version needed for a verdict; 0: there is a verdict */
 };
@@ -69,9 +61,7 @@ void baseline_seeds(const struct baseline *baseline, uint64_t *first, uint64_t *
 /* The number of seeds that it has of this store's scenario, from the first on. It may exceed that of the range. */
 uint64_t baseline_seed_count(const struct baseline *baseline, struct store *store);
 const char *baseline_scenario(const struct baseline *baseline, uint32_t index); /* its name; NULL after the last */
-/* The edition of the defaults of "designs" and products with which it was saved. It only has the hash of a design with
- * its defaults, so it cannot tell their correction from a change of the file. */
-uint32_t baseline_defaults(const struct baseline *baseline);
+uint32_t baseline_revision(const struct baseline *baseline); /* of the table of corrections, when it was saved */
 
 /* Chooses what to compare between different versions: these metrics in all windows, or, if none are given, what clients
  * notice, in each period and region, the time without a leader, and the messages for each operation. `scenarios` is the
@@ -95,8 +85,14 @@ void baseline_end(struct json_writer *json);
 bool baseline_compare(const struct baseline *baseline, struct store *store, double band, struct baseline_result *result,
                       struct text *error);
 void baseline_free_result(struct baseline_result *result);
-/* Whether it is among the figures that corrected defaults may have changed, so that it is no failure. */
+
+/* `mechanisms` are the corrections that have touched the scenario since the baseline was saved, and that nothing
+ * undoes. They excuse the figures that they can change, unless the user has changed the scenario too. */
+void baseline_excuse(struct baseline_result *result, uint64_t mechanisms);
+struct correction;
+bool baseline_can_change(const struct correction *row, const struct baseline_finding *finding);
 bool baseline_is_excused(const struct baseline_result *result, const struct baseline_finding *finding);
+bool baseline_excuses_labels(const struct baseline_result *result);
 
 /* PACELC labels that have changed. Their texts last as long as the baseline; free() `items`. */
 struct baseline_labels {

@@ -7,8 +7,6 @@
 #include "sim/study/baseline/baseline.h"
 
 enum { BASELINE_FORMAT = 1 };
-/* Raise it when the defaults of "designs" or products are corrected. A baseline without it has the first ones. */
-enum { BASELINE_DESIGN_DEFAULTS = 5 };
 
 /* A baseline as read from its file: the tree has the structure that baseline_add writes. */
 struct baseline {

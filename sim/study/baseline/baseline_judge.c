@@ -4,6 +4,8 @@
 
 #include <math.h>
 
+#define LAST_TEST_SHARE 0.75 /* of the error probability; the earlier tests share the rest */
+
 /* Number of pairs in which the old and new value contradict the direction in which the metric moved. Equal values
  * count, too. */
 static size_t count_misplaced(const struct baseline_values *old, const struct baseline_values *new, bool has_risen) {
@@ -30,7 +32,7 @@ static size_t seeds_needed(size_t old, double luck) {
 }
 
 bool baseline_can_judge(size_t seeds, double luck) {
-    return seeds > 1 && statistics_rank_chance(seeds, BASELINE_MOST_SEEDS, 0) < luck;
+    return seeds > 1 && statistics_rank_chance(seeds, seeds_needed(seeds, luck), 0) < luck * LAST_TEST_SHARE;
 }
 
 /* The next number of seeds, up to `needed`. */
@@ -59,7 +61,7 @@ enum baseline_verdict baseline_judge(const struct baseline_values *old, const st
     /* Testing after every few seeds would eventually find a difference by chance. So the early tests, of which there
      * are at most five, share a quarter of `luck`. */
     if (new->seeds >= needed) {
-        return chance < luck * 3 / 4 ? BASELINE_MOVED : BASELINE_UNCLEAR;
+        return chance < luck * LAST_TEST_SHARE ? BASELINE_MOVED : BASELINE_UNCLEAR;
     }
     if (chance < luck / 20) {
         return BASELINE_MOVED;

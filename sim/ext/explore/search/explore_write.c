@@ -10,6 +10,7 @@
 #include "sim/format/json.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/guess.h"
+#include "sim/scenario/saved_failure.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -359,6 +360,7 @@ bool script_write(struct script *script, const struct model_list *models, const 
         set_times(script, paces[i] * (script->longest + SIM_MILLISECOND));
         write_scenario(script, check, root);
         guesses_keep_unchanged(root, script->run->scenario->resolved);
+        saved_failure_mark(root);
         json_print(root, out);
         cJSON_Delete(root);
         is_written = is_true(out, models, check);

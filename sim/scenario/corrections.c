@@ -1,0 +1,316 @@
+#include "sim/scenario/corrections.h"
+
+#include "sim/machine/fault_kind.h"
+#include "sim/scenario/like.h"
+#include "sim/scenario/model_traits.h"
+#include "sim/scenario/source.h"
+
+#include <assert.h>
+#include <string.h>
+
+/* ---- The files that a correction touches ---- */
+
+/* `names` and `models` are lists of words. A product can have a row for each of several models. */
+static bool has_product(const cJSON *root, const char *names, const char *models, uint32_t least_nodes) {
+    const cJSON *system, *systems = json_get(root, "systems");
+    cJSON_ArrayForEach(system, systems) {
+        const struct product *product = like_product(system);
+        if (product == NULL || strstr(names, product->names) == NULL || !text_has_word(models, product->model)) {
+            continue;
+        }
+        const cJSON *nodes = json_get(system, "nodes");
+        if ((cJSON_IsNumber(nodes) ? nodes->valuedouble : product->nodes) >= least_nodes) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a system has one of these models. `key` is a path that the file must state for it, such as "params.voters";
+ * or NULL. */
+static bool has_system(const struct scenario *scenario, const cJSON *root, const char *models, const char *key) {
+    for (const struct system_config *it = scenario->systems; it < scenario->systems + scenario->system_count; it++) {
+        bool is_stated = true;
+        if (key != NULL) {
+            source_follow_path(json_get(json_get(root, "systems"), it->name), key, &is_stated);
+        }
+        if (is_stated && text_has_word(models, it->model->name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_filled_design(const struct scenario *scenario, const cJSON *root) {
+    (void)root;
+    return scenario->designs.count > 0 && scenario->designs.own_defaults[0] != '\0';
+}
+
+static bool has_replicated_product(const struct scenario *scenario, const cJSON *root) {
+    (void)scenario;
+    return has_product(root, "spanner dynamo dynamodb riak postgresql postgres patroni mysql", "paxos quorum leader",
+                       2);
+}
+
+static bool has_waiting_design(const struct scenario *scenario, const cJSON *root) {
+    (void)root;
+    return scenario->designs.count > 0 && scenario->workload_count > 0 && scenario->workloads[0].ready_by > 0;
+}
+
+static bool has_consul(const struct scenario *scenario, const cJSON *root) {
+    (void)scenario;
+    return has_product(root, "consul", "raft", 2);
+}
+
+static bool has_kafka(const struct scenario *scenario, const cJSON *root) {
+    (void)scenario;
+    return has_product(root, "kafka", "log", 0);
+}
+
+static bool has_revised_product(const struct scenario *scenario, const cJSON *root) {
+    (void)scenario;
+    return has_product(root, "etcd cassandra mongodb mongo", "raft quorum leader", 2);
+}
+
+static bool follows_driver(const struct scenario *scenario, const cJSON *root) {
+    (void)root;
+    return scenario->designs.follows_driver;
+}
+
+static bool fills_deadline(const struct scenario *scenario, const cJSON *root) {
+    (void)root;
+    return scenario->designs.fills_deadline;
+}
+
+/* Whether a read may have to reach more replicas than it has asked, even if they all agree. */
+static bool writes_back_initial_values(const struct scenario *scenario, const cJSON *root) {
+    (void)root;
+    static const char *const settings[] = {"read_level=counts write_level=counts r<w",
+                                           "read_level=counts write_level=quorum|local_quorum|each_quorum|all r<n",
+                                           "read_level=one|quorum|local_quorum|each_quorum write_level=counts 1<w",
+                                           "read_level=one write_level=quorum|local_quorum|each_quorum|all",
+                                           "read_level=local_quorum write_level=quorum|each_quorum|all",
+                                           "read_level=quorum write_level=local_quorum|each_quorum|all",
+                                           "read_level=each_quorum write_level=all"};
+    bool changes_ring = false; /* then a read must reach both rings */
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
+        changes_ring = changes_ring || fault_kinds[scenario->faults[i].kind].acts_on == FAULT_ON_MEMBERS;
+    }
+    for (const struct system_config *it = scenario->systems; it < scenario->systems + scenario->system_count; it++) {
+        const struct traits traits = {.model = it->model, .params = it->params};
+        if (changes_ring && traits_apply(&traits, "read_repair=blocking|write_back")) {
+            return true;
+        }
+        for (size_t i = 0; i < sizeof settings / sizeof settings[0]; i++) {
+            if (traits_apply(&traits, "read_repair=write_back") && traits_apply(&traits, settings[i])) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static bool has_deaf_paxos(const struct scenario *scenario, const cJSON *root) {
+    for (const struct fault_config *it = scenario->faults; it < scenario->faults + scenario->fault_count; it++) {
+        if (it->kind == FAULT_PARTITION && it->form == PARTITION_ONE_WAY) {
+            return has_system(scenario, root, "paxos", NULL);
+        }
+    }
+    return false;
+}
+
+static bool has_raft_bystander(const struct scenario *scenario, const cJSON *root) {
+    return scenario->fault_count > 0 && (has_system(scenario, root, "raft", "params.learners") ||
+                                         has_system(scenario, root, "raft", "params.voters") ||
+                                         has_system(scenario, root, "raft", "params.witnesses"));
+}
+
+static bool has_default_jitter(const struct scenario *scenario, const cJSON *root) {
+    (void)root;
+    const struct network_config *network = &scenario->network;
+    const bool is_in_latency = network->base.latency.kind == DIST_SHIFTED && network->base.latency.parts->is_queueing;
+    return is_in_latency || (network->region_count > 0 && network->region_jitter.is_queueing);
+}
+
+/* ---- The table ---- */
+
+const struct correction corrections[] = {
+    {.revision = 3,
+     .name = "design-defaults",
+     .file = "has `designs`",
+     .now = "gets [today's nodes, places and timeouts](../how-to/compare.md#what-is-filled-in)",
+     .touches = has_filled_design,
+     .figures = FIGURES_ALL,
+     .changes_hash = true},
+    {.revision = 3,
+     .name = "product-replicas",
+     .file = "has several nodes of Spanner, Dynamo, DynamoDB, Riak, PostgreSQL, Patroni or MySQL",
+     .now = "gets today's defaults of that [product](products.md)",
+     .touches = has_replicated_product,
+     .figures = FIGURES_ALL},
+    {.revision = 4,
+     .name = "client-start",
+     .file = "has `designs` that elect a leader",
+     .now = "starts its clients when the system is ready",
+     .touches = has_waiting_design,
+     .figures = FIGURES_OF_NORMAL,
+     .changes_hash = true},
+    {.revision = 4,
+     .name = "consul",
+     .file = "has several nodes of Consul",
+     .now = "gets today's defaults of that product",
+     .touches = has_consul,
+     .figures = FIGURES_ALL},
+    {.revision = 4,
+     .name = "lax-label",
+     .file = "has settings that allow stale reads",
+     .now = "has the label EL, even if no read was stale"},
+    {.revision = 5,
+     .name = "kafka-clients",
+     .file = "has Kafka",
+     .now = "has one more node, on which the client library runs",
+     .touches = has_kafka,
+     .figures = FIGURES_ALL},
+    {.revision = 5,
+     .name = "product-settings",
+     .file = "has several nodes of etcd, Cassandra or MongoDB",
+     .now = "gets today's defaults of that product",
+     .touches = has_revised_product,
+     .figures = FIGURES_ALL},
+    {.revision = 5,
+     .name = "product-drivers",
+     .file = "gets fair defaults for a product with a driver",
+     .now = "has clients that route and batch as that driver does",
+     .touches = follows_driver,
+     .figures = FIGURES_OF_NORMAL | FIGURES_OF_FAULTS,
+     .changes_hash = true},
+    {.revision = 5,
+     .name = "deadline-retries",
+     .file = "has a `deadline`, and no `retries`",
+     .now = "has clients that keep trying until that deadline",
+     .touches = fills_deadline,
+     .figures = FIGURES_OF_NORMAL | FIGURES_OF_FAULTS,
+     .changes_hash = true},
+    {.revision = 5,
+     .name = "initial-write-back",
+     .file = "reads keys of `quorum` that nobody has written",
+     .now = "pays for the write-back, as for other keys",
+     .touches = writes_back_initial_values,
+     .figures = FIGURES_ALL},
+    {.revision = 5,
+     .name = "deaf-candidate",
+     .file = "has `paxos`, and a one-way partition",
+     .now = "elects a leader although a candidate that hears nobody keeps asking",
+     .touches = has_deaf_paxos,
+     .figures = FIGURES_OF_FAULTS | FIGURES_OF_ELECTIONS},
+    {.revision = 5,
+     .name = "silent-leader",
+     .file = "has faults, and learners or witnesses of `raft`",
+     .now = "has these nodes stop sending clients to a silent leader",
+     .touches = has_raft_bystander,
+     .figures = FIGURES_OF_FAULTS},
+    {.revision = 5,
+     .name = "ordered-jitter",
+     .file = "has version 2, and the default jitter",
+     .now = "keeps the order of the messages on each link",
+     .touches = has_default_jitter,
+     .undone_by = "a stated random `jitter` or `latency`"},
+    {.revision = 5,
+     .name = "untested-check",
+     .file = "expects a check that the run cannot test",
+     .now = "is inconclusive"},
+    {.revision = 5,
+     .name = "worse-forms",
+     .file = "denies a finding",
+     .now = "also fails for its [worse forms](#allow-and-deny), and whatever other findings the run has"},
+    {.revision = 5,
+     .name = "short-waits",
+     .file = "denies `region-down`",
+     .now = "passes if requests only wait for less than 3 s"},
+    {.revision = 5,
+     .name = "hidden-findings",
+     .file = "has `fails-without-fault` or `backlog-grows`",
+     .now = "gets that finding even if a fault, an outage or a retry storm hides it"},
+    {.revision = 5,
+     .name = "false-blame",
+     .file = "has a queue that varies by chance, or failures that [its twin](../concepts/twin.md) has too",
+     .now = "gets no finding that blames a backlog or a fault for that"},
+    {.revision = 5,
+     .name = "one-verdict",
+     .file = "fails `run`",
+     .now = "also fails in `shrink`, `why`, `capacity` and a search, and [can fail a "
+            "hunt](../how-to/hunt.md#what-to-hunt-for)"},
+    {.revision = 6,
+     .name = "few-seeds",
+     .file = "has a baseline with too few seeds to detect any change",
+     .now = "is inconclusive"},
+};
+const uint32_t correction_count = sizeof corrections / sizeof corrections[0];
+static_assert(sizeof corrections / sizeof corrections[0] <= 64, "a set of corrections has a bit for each row");
+
+/* ---- Questions ---- */
+
+uint32_t corrections_newest(void) {
+    return corrections[correction_count - 1].revision;
+}
+
+uint32_t corrections_revision_of(const cJSON *root) {
+    const double stated = cJSON_GetNumberValue(json_get(root, "revision"));
+    return stated >= 1 && stated <= corrections_newest() ? (uint32_t)stated : corrections_newest();
+}
+
+uint32_t corrections_revision_of_text(const char *resolved) {
+    cJSON *root = cJSON_Parse(resolved);
+    const uint32_t revision = corrections_revision_of(root);
+    cJSON_Delete(root);
+    return revision;
+}
+
+static const struct correction *find_row(const char *name) {
+    uint32_t row = 0;
+    while (row + 1 < correction_count && strcmp(corrections[row].name, name) != 0) {
+        row++;
+    }
+    assert(strcmp(corrections[row].name, name) == 0);
+    return &corrections[row];
+}
+
+bool correction_applies(const cJSON *root, const char *name) {
+    const struct correction *row = find_row(name);
+    assert(row->undone_by != NULL);
+    return row->revision <= corrections_revision_of(root);
+}
+
+uint32_t correction_revision(const char *name) {
+    return find_row(name)->revision;
+}
+
+struct corrections_since corrections_since(const struct scenario *scenario, uint32_t revision) {
+    assert(scenario->resolved != NULL);
+    struct corrections_since since = {0};
+    cJSON *root = cJSON_Parse(scenario->resolved);
+    for (uint32_t i = 0; i < correction_count; i++) {
+        const struct correction *row = &corrections[i];
+        if (row->revision <= revision || row->touches == NULL || !row->touches(scenario, root)) {
+            continue;
+        }
+        if (row->undone_by == NULL) {
+            since.mechanisms |= UINT64_C(1) << i;
+        } else if (row->revision <= corrections_revision_of(root)) {
+            since.defaults |= UINT64_C(1) << i;
+        }
+    }
+    cJSON_Delete(root);
+    return since;
+}
+
+void corrections_add_names(uint64_t rows, struct text *out) {
+    assert(rows != 0);
+    text_add(out, "the correction%s ", __builtin_popcountll(rows) > 1 ? "s" : "");
+    for (uint64_t left = rows; left != 0; left &= left - 1) {
+        if (left != rows) {
+            text_add(out, "%s", __builtin_popcountll(left) > 1 ? ", " : " and ");
+        }
+        text_add(out, "%s", corrections[__builtin_ctzll(left)].name);
+    }
+}

@@ -1,0 +1,66 @@
+/* The table of corrections: changes of Spacelike after which an unchanged file gives another result. Baselines, saved
+ * runs, saved failures and the manual all use it. docs/internals/add-a-correction.md says how to add a row.
+ *
+ * Each row belongs to a revision, and a stored file names the revision with which it was written. A scenario whose
+ * "revision" is an earlier one keeps the defaults of that time. A corrected mechanism applies to every scenario. */
+#ifndef SIM_SCENARIO_CORRECTIONS_H
+#define SIM_SCENARIO_CORRECTIONS_H
+
+#include "sim/scenario/scenario.h"
+
+#include <cjson/cJSON.h>
+
+/* The figures of a baseline that a correction can change. */
+enum corrected_figures {
+    /* For a correction that changes events. The first two include the whole run, the warnings and the labels. */
+    FIGURES_OF_NORMAL = 1 << 0,
+    FIGURES_OF_FAULTS = 1 << 1, /* also of phases, and the whole table of service */
+    FIGURES_OF_ELECTIONS = 1 << 2,
+    FIGURES_ALL = FIGURES_OF_NORMAL | FIGURES_OF_FAULTS | FIGURES_OF_ELECTIONS,
+    /* For one that only changes what a report makes of the same events. */
+    FIGURES_OF_STOPS = 1 << 3,   /* in the table of service */
+    FIGURES_OF_SERVED = 1 << 4,  /* the shares in that table */
+    FIGURES_OF_WARNINGS = 1 << 5 /* of known kinds; a new kind needs no row */
+};
+
+struct correction {
+    uint32_t revision;
+    const char *name;
+    const char *file, *now; /* for the manual: "has a `deadline`", "keeps trying until then" */
+    /* `root` is the scenario's resolved text. NULL: the row changes no event and no figure of a baseline. */
+    bool (*touches)(const struct scenario *scenario, const cJSON *root);
+
+    /* For a default: the setting that brings back the old behaviour, in words. The code that fills the default in asks
+     * correction_applies. Where that is false, the resolved text must stay as it was, because baselines have its hash.
+     */
+    const char *undone_by;
+
+    /* For a mechanism, which nothing undoes. */
+    uint32_t figures;  /* enum corrected_figures */
+    const char *only;  /* among these, the metrics and warnings whose names contain one of these words; NULL: all */
+    bool changes_hash; /* it changes the resolved text, so a baseline cannot tell it from an edit of the file */
+};
+
+extern const struct correction corrections[]; /* by ascending revision */
+extern const uint32_t correction_count;
+
+#define REVISION_SETTING "revision="
+enum { LAST_UNSTATED_REVISION = 5 }; /* until then, saved runs and failures did not state theirs */
+
+uint32_t corrections_newest(void);
+uint32_t corrections_revision_of(const cJSON *root); /* of a scenario's tree: its "revision", or else the newest */
+uint32_t corrections_revision_of_text(const char *resolved);
+
+/* Whether the scenario with this tree gets the corrected default. In the reader, pass reader->source->tree. */
+bool correction_applies(const cJSON *root, const char *name);
+uint32_t correction_revision(const char *name);
+
+/* Corrections that touch a scenario, with a bit for each row. */
+struct corrections_since {
+    uint64_t defaults; /* without those that the scenario's own revision keeps from it */
+    uint64_t mechanisms;
+};
+struct corrections_since corrections_since(const struct scenario *scenario, uint32_t revision);
+void corrections_add_names(uint64_t rows, struct text *out); /* "the correction a", "the corrections a, b and c" */
+
+#endif
