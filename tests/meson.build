@@ -306,6 +306,12 @@ test('study-choice-test_search-all', test_design_search, protocol: 'tap', suite:
 test('viz-choice-test_gallery', executable('viz_choice_test_gallery', 'viz/choice/test_gallery.c', dependencies: [made_facts, models, check_dep]),
   protocol: 'tap', suite: 'quick')
 
+# The table of corrections, and the samples of its revisions.
+test('study-test_corrections', executable('study_test_corrections', 'study/test_corrections.c', dependencies: [simulator, check_dep]),
+  protocol: 'tap', suite: 'quick', env: {'TEST_MANUAL': meson.project_source_root() / 'docs/reference/compatibility.md'})
+test('study-corrections', find_program('study/corrections'), args: spacelike, protocol: 'tap', suite: 'quick')
+test('study-corrections-released', find_program('study/corrections'), args: [spacelike, '2a6394f3', '4aa4e889'], protocol: 'tap', suite: 'slow')
+
 # Computes the reference figures of results/pbs again.
 test_pbs_table = executable('models_test_pbs_table', 'models/test_pbs_table.c', dependencies: [wars, scenarios, check_dep])
 test('models-test_pbs_table', test_pbs_table, protocol: 'tap', suite: 'full',
@@ -430,6 +436,7 @@ scripts = [
   'scenario/schema',
   'study/released',
   'study/released_scripts',
+  'study/stored',
   'study/baseline/baseline',
   'search/hunt/found_bugs',
   'search/hunt/triggers',
@@ -547,7 +554,7 @@ test('fuzz-round_trips', fuzz_round_trips, protocol: 'tap', suite: 'quick')
 test('fuzz-round_trips-long', fuzz_round_trips, protocol: 'tap', suite: 'full', env: {'FUZZ_ROUNDS': '100000'})
 if has_extensions # it also reads reproductions
   fuzz_stored = executable('fuzz_stored', ['fuzz/fuzz_stored.c', 'fuzz/mutate.c'], dependencies: [viz, simulator, models, gsl])
-  samples = [meson.current_source_dir() / 'data/released', meson.current_source_dir() / 'data/inputs']
+  samples = [meson.current_source_dir() / 'data/released', meson.current_source_dir() / 'data/newest', meson.current_source_dir() / 'data/inputs']
   test('fuzz-stored', fuzz_stored, args: samples, protocol: 'tap', suite: 'quick')
   test('fuzz-stored-long', fuzz_stored, args: samples, protocol: 'tap', suite: 'full', env: {'FUZZ_ROUNDS': '20000'})
 endif

@@ -8,7 +8,7 @@ command_args = [
   '-DSPACELIKE_RESULTS="@0@"'.format(meson.project_source_root() / 'results'),
 ]
 commit = vcs_tag(input: 'commit_tag.c.in', output: 'commit_tag.c', fallback: 'unknown',
-  command: ['git', 'describe', '--always', '--dirty', '--abbrev=12', '--exclude=*'])
+  command: ['sh', meson.current_source_dir() / 'name-commit'])
 # Each command, and the file that defines command_NAME. The help lists the commands of a group in this order.
 commands = {
   'demo': 'start/demo.c',
@@ -122,6 +122,7 @@ command_sources = [
   'view/view_choice.c',
   'view/view_many.c',
   'view/view_run.c',
+  'view/view_saved.c',
 ]
 command_sources += ext_command
 command_symbols = []

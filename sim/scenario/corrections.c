@@ -304,6 +304,15 @@ struct corrections_since corrections_since(const struct scenario *scenario, uint
     return since;
 }
 
+uint64_t corrections_of_events(uint64_t rows) {
+    for (uint32_t i = 0; i < correction_count; i++) {
+        if ((corrections[i].figures & FIGURES_ALL) == 0) {
+            rows &= ~(UINT64_C(1) << i);
+        }
+    }
+    return rows;
+}
+
 void corrections_add_names(uint64_t rows, struct text *out) {
     assert(rows != 0);
     text_add(out, "the correction%s ", __builtin_popcountll(rows) > 1 ? "s" : "");

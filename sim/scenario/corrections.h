@@ -61,6 +61,7 @@ struct corrections_since {
     uint64_t mechanisms;
 };
 struct corrections_since corrections_since(const struct scenario *scenario, uint32_t revision);
+uint64_t corrections_of_events(uint64_t rows);               /* those of these mechanisms that can change a trace */
 void corrections_add_names(uint64_t rows, struct text *out); /* "the correction a", "the corrections a, b and c" */
 
 #endif

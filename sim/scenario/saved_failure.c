@@ -43,19 +43,10 @@ void saved_failure_recognise(cJSON *root, const char *path, bool is_file) {
     }
 }
 
-static uint64_t keep_changes_of_events(uint64_t rows) {
-    for (uint32_t i = 0; i < correction_count; i++) {
-        if ((corrections[i].figures & FIGURES_ALL) == 0) {
-            rows &= ~(UINT64_C(1) << i);
-        }
-    }
-    return rows;
-}
-
 static void add_since(const struct scenario *scenario, uint32_t revision, struct text *out) {
     const bool may_be_older = revision == LAST_UNSTATED_REVISION;
     const struct corrections_since since = corrections_since(scenario, may_be_older ? 0 : revision);
-    const uint64_t mechanisms = keep_changes_of_events(since.mechanisms);
+    const uint64_t mechanisms = corrections_of_events(since.mechanisms);
     if (since.defaults != 0) {
         text_add(out, "--set " REVISION_SETTING "%u undoes ",
                  corrections[__builtin_ctzll(since.defaults)].revision - 1);

@@ -79,10 +79,10 @@ static bool read_sweep(struct text *error) {
     return many != NULL;
 }
 
-static bool read_run(struct text *error) {
-    struct saved_run *saved = saved_run_read("run", error);
+static bool read_saved(const char *folder, const char *path, struct text *error) {
+    struct saved_run *saved = saved_run_read(folder, error);
     struct scenario_options reading = {.models = &models};
-    struct scenario *scenario = scenario_read("small.json", &reading, error);
+    struct scenario *scenario = scenario_read(path, &reading, error);
     struct facts *facts = NULL;
     if (saved != NULL && scenario != NULL) {
         struct run_options none = {0};
@@ -97,6 +97,18 @@ static bool read_run(struct text *error) {
     scenario_free(scenario);
     saved_run_free(saved);
     return facts != NULL;
+}
+
+static bool read_run(struct text *error) {
+    return read_saved("run", "small.json", error);
+}
+
+static bool read_run_with_table(struct text *error) {
+    return read_saved("4aa4e889/starters/feed", "4aa4e889/starters/feed.json", error);
+}
+
+static bool read_run_with_timeline(struct text *error) {
+    return read_saved("raft", "raft/" SAVED_SCENARIO, error);
 }
 
 static bool read_reproduction(struct text *error) {
@@ -132,6 +144,10 @@ static const struct {
              {"run/summary.json", read_run, 25},
              {"run/ops.csv", read_run, 25},
              {"run/series.csv", read_run, 25},
+             {"4aa4e889/starters/feed/summary.json", read_run_with_table, 10},
+             {"4aa4e889/starters/feed/pages.csv", read_run_with_table, 10},
+             {"raft/timeline.json", read_run_with_timeline, 25},
+             {"raft/timeline.csv", read_run_with_timeline, 25},
              {"reproduction/reproduction.json", read_reproduction, 100},
              {"arrivals.csv", read_arrivals, 100},
              {"failing.decisions", read_decisions, 5}};

@@ -2,6 +2,7 @@
 
 #include "viz/charts/chart.h"
 #include "viz/charts/finding_list.h"
+#include "viz/charts/saved_table.h"
 #include "viz/charts/stage/stage_view.h"
 #include "viz/charts/violation.h"
 
@@ -99,6 +100,10 @@ static void draw_violation(struct canvas *canvas, struct rect *area, const struc
 }
 
 static void draw_nodes(struct canvas *canvas, struct rect area, const struct picture_data *data) {
+    if (data->summary != NULL) {
+        saved_table_draw(canvas, area, data->facts, data->summary);
+        return;
+    }
     cluster_view_draw(canvas, area, data->facts, data->moment);
     if (data->violation != NULL) {
         violation_draw_marks(canvas, area, data->violation);
@@ -205,15 +210,16 @@ static void draw_waterfall_page(struct canvas *canvas, struct rect area, const s
 }
 
 const struct picture pictures[] = {
-    {"overview", "cluster view and story above, timeline below", PICTURE_NEEDS_MOMENT | PICTURE_NEEDS_RUN,
-     draw_overview},
+    {"overview", "cluster view and story above, timeline below",
+     PICTURE_NEEDS_MOMENT | PICTURE_NEEDS_RUN | PICTURE_PREFERS_FILES, draw_overview},
     {"stage", "nodes, logs, messages in flight and partitions at one moment",
      PICTURE_NEEDS_MOMENT | PICTURE_NEEDS_RUN | PICTURE_SHOWS_STAGE, draw_cluster_view_page},
     {"architecture", "which systems call each other, how often, and where calls fail or wait",
      PICTURE_NEEDS_ARCHITECTURE | PICTURE_NEEDS_RUN, draw_architecture_page},
     {"space-time", "messages between nodes, and possible causes of one event", PICTURE_NEEDS_SLICE | PICTURE_NEEDS_RUN,
      draw_space_time_page},
-    {"timeline", "findings, faults, leaders, and the requests of each region", PICTURE_NEEDS_RUN, draw_timeline_page},
+    {"timeline", "findings, faults, leaders, and the requests of each region",
+     PICTURE_NEEDS_RUN | PICTURE_PREFERS_FILES, draw_timeline_page},
     {"latency", "distribution of latency", PICTURE_SHOWS_ENDPOINTS, draw_latency_page},
     {"tail", "the slowest operations, on logarithmic axes", PICTURE_SHOWS_ENDPOINTS, draw_tail_page},
     {"latency-over-time", "the requests of each region after the warm-up", PICTURE_PREFERS_RUN,
@@ -255,6 +261,12 @@ void picture_draw(struct canvas *canvas, const struct picture *picture, const st
         area.height = height - 2 * MARGIN - FOOT + 8;
         canvas_text_within(canvas, width - MARGIN, height - MARGIN + 6, width - 2 * MARGIN, ANCHOR_END, TYPE_AXIS,
                            INK_FAINT, text);
+    }
+    if (data->notice != NULL && data->notice[0] != '\0') {
+        const double taken = 8 + 18.0 * canvas_paragraph(canvas, area.x, area.y + 4, area.width, 18, 4, TYPE_STRONG,
+                                                         INK_VERMILION, data->notice);
+        area.y += taken;
+        area.height -= taken;
     }
     picture->draw(canvas, area, data);
 }

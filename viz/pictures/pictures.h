@@ -18,7 +18,8 @@ enum {
     PICTURE_SHOWS_ENDPOINTS = 64, /* it prefers the run if that has endpoints */
     PICTURE_SHOWS_SYSTEMS = 128,  /* it needs the run if that has several systems */
     PICTURE_SHOWS_STAGE = 256,    /* it shows the stage instead of the moment, if there is one */
-    PICTURE_PREFERS_RUN = 512     /* the files lack a part of it, but serve if the run cannot be repeated */
+    PICTURE_PREFERS_RUN = 512,    /* the files lack a part of it, but serve if the run cannot be repeated */
+    PICTURE_PREFERS_FILES = 1024  /* for a saved run, it needs nothing else unless a moment is asked for */
 };
 
 struct picture_data {
@@ -30,6 +31,8 @@ struct picture_data {
     const struct spans *spans;     /* critical path of one operation; NULL: there is none */
     const struct architecture *architecture;
     const struct counterexample *violation; /* that happens at the moment of the picture; or NULL */
+    const struct cJSON *summary;            /* of a saved run that is drawn from its files; or NULL */
+    const char *notice;                     /* stands above the picture; NULL or "": none */
 };
 
 struct picture {

@@ -214,6 +214,11 @@ struct request_marks *request_marks_of_operations(const struct facts *facts) {
     }
     struct request_marks *marks = memory_new(1, sizeof *marks);
     add_lane(marks, phrase_of("all clients"));
+    request_marks_add_operations(marks, facts, NULL);
+    return marks;
+}
+
+void request_marks_add_operations(struct request_marks *marks, const struct facts *facts, const uint8_t *client_lanes) {
     marks->items = memory_new(facts->operation_count, sizeof *marks->items);
     for (const struct operation *it = facts->operations; it < facts->operations + facts->operation_count; it++) {
         const bool is_open = it->completed == SIM_NEVER;
@@ -226,10 +231,10 @@ struct request_marks *request_marks_of_operations(const struct facts *facts) {
             .invoked = it->invoked,
             .took_s = (float)fact_seconds((is_open ? facts->duration : it->completed) - it->invoked),
             .weight = 1,
+            .lane = client_lanes != NULL ? client_lanes[it->process] : 0,
             .outcome = (uint8_t)(is_open ? MARK_WAITED : ended),
             .group = (uint8_t)fact_group_of(facts, it)};
     }
-    return marks;
 }
 
 void request_marks_free(struct request_marks *marks) {

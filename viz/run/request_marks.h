@@ -37,6 +37,8 @@ struct request_marks {
 struct request_marks *request_marks_of_run(const struct run *run, const struct facts *facts);
 /* For facts without a run. They have one lane, and tell neither who waited for a fault nor which reads were stale. */
 struct request_marks *request_marks_of_operations(const struct facts *facts);
+/* The same for marks that have their lanes. `client_lanes` has that of each client; NULL: the first. */
+void request_marks_add_operations(struct request_marks *marks, const struct facts *facts, const uint8_t *client_lanes);
 /* Takes the figures beside the lanes from this table of the run. */
 void request_marks_describe(struct request_marks *marks, const struct scenario *scenario,
                             const struct run_cells *cells);

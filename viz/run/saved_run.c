@@ -2,29 +2,30 @@
 
 #include "sim/base/memory.h"
 #include "sim/format/file.h"
+#include "sim/scenario/corrections.h"
 #include "sim/scenario/designs.h"
-#include "viz/run/request_marks.h"
+#include "viz/run/saved_summary.h"
+#include "viz/run/saved_timeline.h"
 
 #include <errno.h>
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 enum { FORMAT = 1 }; /* version of summary.json and the files beside it */
 
-static double number(const cJSON *item) {
-    return cJSON_IsNumber(item) ? item->valuedouble : (double)NAN;
-}
-
-/* Reads a count defensively, because the file may have been edited. */
-static uint64_t count_of(const cJSON *item) {
-    double value = number(item);
-    return value >= 0 && value < 1e15 ? (uint64_t)value : 0;
-}
-
 static void path_of(const struct saved_run *saved, const char *name, struct text *path) {
     text_add(path, "%s/%s", saved->folder, name);
+}
+
+static bool has_file(const struct saved_run *saved, const char *name) {
+    struct text path = {0};
+    path_of(saved, name, &path);
+    const bool is_there = access(path.bytes, F_OK) == 0;
+    text_free(&path);
+    return is_there;
 }
 
 /* Reads the whole file, and appends a NUL. */
@@ -79,6 +80,8 @@ static void take_replay(struct saved_run *saved, const char *replay) {
             saved->sets[saved->set_count++] = memory_format(DESIGN_SETTING "%s", word.bytes);
         } else if (is_salt) {
             saved->tie_salt = strtoull(word.bytes, NULL, 10);
+        } else if (strcmp(word.bytes, "--strict") == 0) {
+            saved->sets[saved->set_count++] = strdup(STRICT_SETTING);
         }
     }
     text_free(&word);
@@ -111,6 +114,32 @@ static void take_summary(struct saved_run *saved) {
     }
 }
 
+static bool read_timeline(struct saved_run *saved, struct text *error) {
+    struct stored_json *timeline = &saved->timeline;
+    struct text path = {0};
+    path_of(saved, "timeline.json", &path);
+    bool is_good = stored_json_read(timeline, path.bytes, "a file written by spacelike run --out", error);
+    text_free(&path);
+    if (is_good) {
+        stored_json_check_format(timeline, timeline->tree, "schema", "timeline of a run", SAVED_TIMELINE_FORMAT);
+        is_good = stored_json_is_good(timeline, error);
+    }
+    if (is_good && strtoull(saved_text(timeline->tree, "trace_hash"), NULL, 16) != saved->trace_hash) {
+        stored_json_free(timeline); /* an earlier release has since saved another run in this folder */
+    }
+    return is_good;
+}
+
+/* Of the releases that state none, only the last says what was simulated. The others all had the same defaults, as far
+ * as a revision can bring those back. */
+static uint32_t find_revision(const struct saved_run *saved) {
+    if (saved->timeline.tree != NULL) {
+        return corrections_revision_of(saved->timeline.tree);
+    }
+    const bool is_last = json_get(json_get(saved->summary.tree, "service"), "simulated") != NULL;
+    return is_last ? LAST_UNSTATED_REVISION : LAST_UNSTATED_REVISION - 1;
+}
+
 struct saved_run *saved_run_read(const char *folder, struct text *error) {
     struct saved_run *saved = memory_new(1, sizeof *saved);
     struct text path = {0};
@@ -122,10 +151,11 @@ struct saved_run *saved_run_read(const char *folder, struct text *error) {
         is_good = stored_json_is_good(&saved->summary, error);
     }
     text_free(&path);
-    if (!is_good) {
+    if (!is_good || (has_file(saved, "timeline.json") && !read_timeline(saved, error))) {
         saved_run_free(saved);
         return NULL;
     }
+    saved->revision = find_revision(saved);
     return saved;
 }
 
@@ -139,6 +169,8 @@ void saved_run_free(struct saved_run *saved) {
         free(saved->scenario);
         free(saved->folder);
         stored_json_free(&saved->summary);
+        stored_json_free(&saved->timeline);
+        free(saved->pages.items);
         free(saved);
     }
 }
@@ -194,13 +226,7 @@ static bool take_operation(char *line, const struct facts *facts, struct operati
     bool has_times = take_time(fields[OF_INVOKED], &operation->invoked) &&
                      take_time(fields[OF_COMPLETED], &operation->completed) &&
                      operation->invoked <= operation->completed;
-    operation->served_by = NODE_NONE;
-    for (node_id id = 0; id < facts->node_count && fields[OF_SERVED_BY][0] != '\0'; id++) {
-        if (strcmp(facts->nodes[id].name, fields[OF_SERVED_BY]) == 0) {
-            operation->served_by = id;
-            break;
-        }
-    }
+    operation->served_by = saved_node(facts, fields[OF_SERVED_BY]);
     return has_kind && has_outcome && has_times;
 }
 
@@ -236,8 +262,14 @@ static bool take_operations(struct saved_run *saved, struct facts *facts, struct
 
 /* ---- The rest ---- */
 
-static sim_time nanoseconds(double seconds, sim_time otherwise) {
-    return seconds >= 0 && seconds < 9e9 ? (sim_time)llround(seconds * 1e9) : otherwise;
+/* The series has 200 slices, so it gives the duration of a run whose scenario was lost or edited. */
+static void take_duration(double slice_s, struct facts *facts) {
+    enum { SLICES = 200 };
+    if (slice_s >= 1e-9 && slice_s < 1e7 && llround(slice_s * 1e9) != facts->duration / SLICES) {
+        facts->duration = facts->load_ends = llround(slice_s * 1e9) * SLICES;
+        facts->warmup = 0;
+        facts->phase_count = 0;
+    }
 }
 
 /* The last column of the series has the stale reads. */
@@ -251,6 +283,9 @@ static bool take_series(const struct saved_run *saved, struct facts *facts, stru
     facts->stale = memory_new(lines + 1, sizeof *facts->stale);
     char *save = NULL, *line = is_good ? strtok_r(bytes.bytes, "\n", &save) : NULL;
     while (line != NULL && (line = strtok_r(NULL, "\n", &save)) != NULL) {
+        if (facts->stale_count == 1) {
+            take_duration(strtod(line, NULL), facts);
+        }
         const char *last = strrchr(line, ',');
         facts->stale[facts->stale_count++] = last != NULL ? (uint32_t)strtoul(last + 1, NULL, 10) : 0;
     }
@@ -258,31 +293,56 @@ static bool take_series(const struct saved_run *saved, struct facts *facts, stru
     return is_good;
 }
 
-static void take_faults(const struct saved_run *saved, struct facts *facts) {
-    const cJSON *list = json_get(saved->summary.tree, "faults"), *fault;
-    facts->faults = memory_new((size_t)cJSON_GetArraySize(list) + 1, sizeof *facts->faults);
-    cJSON_ArrayForEach(fault, list) {
-        const char *name = cJSON_GetStringValue(json_get(fault, "name"));
-        sim_time until = nanoseconds(number(json_get(fault, "until_s")), facts->duration);
-        facts->faults[facts->fault_count++] =
-            (struct fact_fault){.name = name != NULL ? name : "?",
-                                .from = nanoseconds(number(json_get(fault, "at_s")), 0),
-                                .until = until < facts->duration ? until : facts->duration,
-                                .touched = count_of(json_get(json_get(fault, "touched"), "total"))};
+/* A line of pages.csv begins with the index of the load, its user, its region and the number of missing posts. */
+static bool take_page(const char *line, struct saved_run *saved, const struct facts *facts) {
+    struct judged_pages *pages = &saved->pages;
+    const uint64_t index = strtoull(line, NULL, 10);
+    const char *comma = strchr(line, ',');
+    for (int i = 0; i < 2 && comma != NULL; i++) {
+        comma = strchr(comma + 1, ',');
     }
+    if (comma == NULL || index >= facts->operation_count || facts->operations[index].kind != OP_LOAD) {
+        return false;
+    }
+    const struct operation *load = &facts->operations[index];
+    if (pages->count > 0 && load->invoked < pages->items[pages->count - 1].load->invoked) {
+        return false;
+    }
+    pages->items = memory_grow(pages->items, pages->count, sizeof *pages->items);
+    pages->items[pages->count++] =
+        (struct judged_page){.load = load, .has[PAGE_STALE] = strtoull(comma + 1, NULL, 10) > 0};
+    return true;
 }
 
-static void take_absences(const struct saved_run *saved, struct facts *facts) {
-    const cJSON *list = json_get(saved->summary.tree, "absences"), *absence;
-    facts->absences = memory_new((size_t)cJSON_GetArraySize(list) + 1, sizeof *facts->absences);
-    cJSON_ArrayForEach(absence, list) {
-        const char *name = cJSON_GetStringValue(json_get(absence, "consumer"));
-        sim_time until = nanoseconds(number(json_get(absence, "until_s")), facts->duration);
-        facts->absences[facts->absence_count++] =
-            (struct fact_absence){.name = name != NULL ? name : "?",
-                                  .from = nanoseconds(number(json_get(absence, "at_s")), 0),
-                                  .until = until < facts->duration ? until : facts->duration};
+/* A large feed saves only some of its operations, so that its pages cannot be found. Then there are none. */
+static bool take_pages(struct saved_run *saved, struct facts *facts, struct text *error) {
+    struct text bytes = {0};
+    const bool is_good = read_file(saved, "pages.csv", &bytes, error);
+    bool are_found = true;
+    char *save = NULL;
+    const char *line = is_good ? strtok_r(bytes.bytes, "\n", &save) : NULL;
+    while (are_found && line != NULL && (line = strtok_r(NULL, "\n", &save)) != NULL) {
+        are_found = take_page(line, saved, facts);
     }
+    facts->pages = are_found && saved->pages.count > 0 ? &saved->pages : NULL;
+    text_free(&bytes);
+    return is_good;
+}
+
+static bool take_timeline(const struct saved_run *saved, struct facts *facts, struct text *error) {
+    if (saved->timeline.tree == NULL) {
+        facts->marks = saved_marks_of_operations(saved->summary.tree, facts);
+        return true;
+    }
+    struct text bytes = {0};
+    const bool is_read = read_file(saved, "timeline.csv", &bytes, error);
+    const uint32_t damaged = is_read ? saved_timeline_read(saved->timeline.tree, bytes.bytes, facts) : 0;
+    if (damaged != 0) {
+        text_add(error, "%s/timeline.csv:%u:1: expected the next request, with 7 whole numbers\n", saved->folder,
+                 damaged);
+    }
+    text_free(&bytes);
+    return is_read && damaged == 0;
 }
 
 static bool saved_metric(const void *context, const char *name, double *value) {
@@ -292,33 +352,65 @@ static bool saved_metric(const void *context, const char *name, double *value) {
     if (json_get(metrics, name) == NULL && metric_name_in_feed(name, in_feed, sizeof in_feed)) {
         name = in_feed;
     }
-    *value = number(json_get(json_get(metrics, name), "all"));
+    *value = cJSON_GetNumberValue(json_get(json_get(metrics, name), "all"));
     return !isnan(*value);
 }
 
-struct facts *saved_run_facts(struct saved_run *saved, const struct run *run, struct text *error) {
-    struct facts *facts = facts_of_prepared(run);
-    const char *verdict = cJSON_GetStringValue(json_get(saved->summary.tree, "verdict"));
-    facts->seed = saved->seed;
-    for (int v = 0; v <= VERDICT_INCONCLUSIVE && verdict != NULL; v++) {
-        if (strcmp(verdict_name((enum verdict)v), verdict) == 0) {
-            facts->verdict = (enum verdict)v;
-        }
-    }
-    take_faults(saved, facts);
-    take_absences(saved, facts);
-    facts_take_staleness(facts, saved_metric, saved);
-    const cJSON *check;
-    cJSON_ArrayForEach(check, json_get(saved->summary.tree, "checks")) {
-        const char *found = cJSON_GetStringValue(json_get(check, "verdict"));
-        facts->has_violation = facts->has_violation || (found != NULL && strcmp(found, "violated") == 0);
-    }
+static bool take_files(struct saved_run *saved, struct facts *facts, struct text *error) {
     if (!take_operations(saved, facts, error) || !take_series(saved, facts, error)) {
+        return false;
+    }
+    if (!saved_has_same_clients(saved->summary.tree, facts)) {
+        facts->client_regions = NULL;
+    }
+    saved_take_events(saved->summary.tree, facts);
+    facts_take_hanging(facts);
+    return take_timeline(saved, facts, error) && (!has_file(saved, "pages.csv") || take_pages(saved, facts, error));
+}
+
+struct facts *saved_run_facts(struct saved_run *saved, const struct run *run, struct text *error) {
+    const cJSON *summary = saved->summary.tree;
+    struct facts *facts = run != NULL ? facts_of_prepared(run) : memory_new(1, sizeof *facts);
+    if (run != NULL) {
+        facts_take_consistency(facts, run->scenario, saved_metric, saved);
+    } else {
+        facts->duration = facts->load_ends = SIM_SECOND; /* until the series gives it */
+    }
+    facts->title = saved_text(summary, "title");
+    facts->seed = saved->seed;
+    facts->verdict = saved_verdict(summary);
+    saved_take_findings(summary, &saved->findings);
+    facts->findings = &saved->findings;
+    facts_take_staleness(facts, saved_metric, saved);
+    if (!take_files(saved, facts, error)) {
         facts_free(facts);
         return NULL;
     }
-    facts_take_hanging(facts);
-    facts->marks = request_marks_of_operations(facts);
-    facts_take_consistency(facts, run->scenario, saved_metric, saved);
     return facts;
+}
+
+/* ---- A replay ---- */
+
+struct phrase saved_run_difference(const struct saved_run *saved, const struct run *replay) {
+    const enum verdict verdict = saved_verdict(saved->summary.tree);
+    const struct phrase was = findings_verdict(verdict, 0);
+    if (replay->trace_hash == saved->trace_hash) {
+        return replay->verdict == verdict ? (struct phrase){""}
+                                          : phrase_of("The saved verdict is %s. This replay has the same events, but "
+                                                      "they are now judged differently.",
+                                                      was.text);
+    }
+    struct text causes = {0};
+    const uint64_t rows = corrections_of_events(corrections_since(replay->scenario, saved->revision).mechanisms);
+    if (rows != 0) {
+        text_add(&causes, " The cause may be ");
+        corrections_add_names(rows, &causes);
+        text_add(&causes, ".");
+    }
+    const struct phrase words = phrase_of(
+        "This is not the saved run, whose verdict is %s. The replay has other events, because %s has changed.%s",
+        was.text, saved->timeline.tree != NULL ? "the program" : "the scenario or the program",
+        rows != 0 ? causes.bytes : "");
+    text_free(&causes);
+    return words;
 }

@@ -65,22 +65,26 @@ static bool has_trouble(const struct loaded_run *loaded) {
     return loaded->violation_count > 0 || findings->count > findings_count(findings, FINDING_NOTE);
 }
 
+static void write_strong(struct writer *writer, enum ink ink, const char *text) {
+    const double room = writer->area.width;
+    const uint32_t lines = canvas_paragraph_lines(writer->canvas, room, TYPE_STRONG, text);
+    if (writer->draws) {
+        canvas_paragraph(writer->canvas, writer->area.x, writer->y, room, LINE, lines, TYPE_STRONG, ink, text);
+    }
+    writer->y += LINE * lines;
+}
+
 /* It tells the first violation in plain words, also one that the scenario expects, which is no finding. */
 static void write_verdict(struct writer *writer) {
     const struct loaded_run *loaded = writer->loaded;
     const struct findings *findings = &loaded->account.findings;
-    const double room = writer->area.width;
     enum ink ink;
     struct phrase verdict = phrase_of("%s%s", fact_verdict(loaded->facts, &ink),
                                       findings_warning_words(findings_count(findings, FINDING_WARNING)).text);
     if (loaded->violation_count > 0) {
         verdict = phrase_of("%s: %s", fact_verdict(loaded->facts, &ink), loaded->violations[0].words);
     }
-    const uint32_t lines = canvas_paragraph_lines(writer->canvas, room, TYPE_STRONG, verdict.text);
-    if (writer->draws) {
-        canvas_paragraph(writer->canvas, writer->area.x, writer->y, room, LINE, lines, TYPE_STRONG, ink, verdict.text);
-    }
-    writer->y += LINE * lines;
+    write_strong(writer, ink, verdict.text);
 }
 
 static void write_violation(struct writer *writer) {
@@ -208,13 +212,17 @@ static double write_headline(struct canvas *canvas, const struct player *player,
     if (player->is_part) { /* the page has its own */
         return 0;
     }
-    if (canvas_height(canvas) < LOW && !has_trouble(player->loaded)) { /* the nodes need the room */
+    if (canvas_height(canvas) < LOW && !has_trouble(player->loaded) &&
+        player->options.notice == NULL) { /* the nodes need the room */
         return 0;
     }
     const bool has_buttons = area.width >= WIDE;
     const double top = writer.y;
     if (has_buttons) {
         write_buttons(&writer, player);
+    }
+    if (player->options.notice != NULL) {
+        write_strong(&writer, INK_VERMILION, player->options.notice);
     }
     if (player->loaded->counterexample != NULL) {
         write_violation(&writer);

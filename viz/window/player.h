@@ -17,6 +17,7 @@ struct player_options {
     bool has_back;                   /* there is a view to return to */
     bool offers_race;                /* it has a button for WISH_OTHER */
     bool keeps_region_names;         /* the page around it says "us-east", with the same sentences (region_names.h) */
+    const char *notice;              /* stands above the verdict; NULL: none */
 };
 
 /* Takes ownership of the loaded run. Starts paused, just before the first trouble (pace.h). */

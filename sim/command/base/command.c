@@ -47,7 +47,7 @@ enum exit_status usage_error(const char *command, const char *format, ...) {
     return EXIT_INPUT;
 }
 
-const char *build_description(void) {
+static const char *build_settings(void) {
     return SPACELIKE_BUILD " "
 #if defined(__clang__)
                            "clang " __clang_version__
@@ -66,6 +66,15 @@ const char *build_description(void) {
 #else
                            "other";
 #endif
+}
+
+const char *build_description(void) {
+    static char words[256];
+    if (text_is_same(build_commit_tag(), "unknown")) {
+        return build_settings();
+    }
+    snprintf(words, sizeof words, "commit %s, %s", build_commit_tag(), build_settings());
+    return words;
 }
 
 void command_add(struct text *out, const char *command, const char *path) {

@@ -73,7 +73,7 @@ enum exit_status extension_error(const char *command, const char *what, const ch
 
 /* ---- Output ---- */
 
-const char *build_description(void); /* "release gcc 12.2.0 x86_64" */
+const char *build_description(void); /* "commit 4aa4e8898123, release gcc 12.2.0 x86-64" */
 
 /*
  * Identifies the sources that this program was built from, such as "1f0c9a3b52d4". If the sources were modified or are

@@ -19,8 +19,11 @@
 #include "sim/run/crash.h"
 #include "sim/run/summary.h"
 #include "sim/run/summary_pages.h"
+#include "sim/scenario/derive.h"
 #include "sim/scenario/designs.h"
 #include "viz/report/html.h"
+#include "viz/run/saved_run.h"
+#include "viz/run/saved_timeline.h"
 
 #include <dirent.h>
 #include <fnmatch.h>
@@ -78,9 +81,25 @@ static bool has_summary(const char *folder) {
     return is_there;
 }
 
-static enum exit_status write_results(const struct run *run, const struct arguments *arguments, struct text *summary) {
+/* The text no longer says that --set has changed it. So it must not expect the effects that the change has removed. */
+static void add_scenario_as_run(const struct run *run, struct text *out) {
+    cJSON *tree = derive_tree(run->scenario), *expect = cJSON_GetObjectItemCaseSensitive(tree, "expect");
+    for (uint32_t i = run->expectation_count; i-- > 0;) {
+        if (run->expectations[i].is_gone) {
+            cJSON_DeleteItemFromArray(expect, (int)(run->expectations[i].expectation - run->scenario->expectations));
+        }
+    }
+    derive_set_seed(tree, run->scenario->seed);
+    derive_set_tie_salt(tree, run->options.tie_salt);
+    json_print(tree, out);
+    text_add(out, "\n");
+    cJSON_Delete(tree);
+}
+
+static enum exit_status write_results(struct run *run, const struct run_account *account,
+                                      const struct arguments *arguments, struct text *summary) {
     const char *folder = arguments->out;
-    struct output_file *files = memory_new(added_outputs_most_files(&arguments->added, run) + 5, sizeof *files);
+    struct output_file *files = memory_new(added_outputs_most_files(&arguments->added, run) + 8, sizeof *files);
     struct text error = {0};
     files[0].name = "summary.json";
     files[1].name = "ops.csv";
@@ -90,7 +109,12 @@ static enum exit_status write_results(const struct run *run, const struct argume
     summary_series(run, &files[2].content);
     files[3].name = "attempts.csv";
     summary_attempts(run, &files[3].content);
-    uint32_t count = 4 + added_outputs_add_files(&arguments->added, run, files + 4);
+    files[4].name = SAVED_SCENARIO;
+    add_scenario_as_run(run, &files[4].content);
+    files[5].name = "timeline.json";
+    files[6].name = "timeline.csv";
+    saved_timeline_write(run, account, &files[5].content, &files[6].content);
+    uint32_t count = 7 + added_outputs_add_files(&arguments->added, run, files + 7);
     if (measures_has_kind(run->measures, OP_LOAD)) {
         files[count].name = "pages.csv";
         summary_pages_csv(run, &files[count++].content);
@@ -159,7 +183,7 @@ static enum exit_status show(struct run *run, const struct run_results *results,
     /* Faults are exported from runs that fail, too; a script that saves them should go on. */
     enum exit_status status = has_report ? exit_of_verdict(run->verdict) : EXIT_HELD;
     if (arguments->out != NULL) {
-        status = exit_worse(status, write_results(run, arguments, &summary));
+        status = exit_worse(status, write_results(run, &results->account, arguments, &summary));
     }
     if (arguments->json) {
         fwrite(summary.bytes, 1, summary.length, stdout);
@@ -370,7 +394,8 @@ static const struct option_row rows[] = {
      .help = "also print all checks, the reasons for the PACELC label, more metrics, the defaults and the speed"},
     {ROW_JSON_FOR("print the summary as JSON instead of the report")},
     {ROW_OUT_FOLDER, .heading = "Files",
-     .help = "write summary.json, ops.csv, series.csv and attempts.csv there; for feeds also pages.csv; for workloads "
+     .help = "write summary.json, ops.csv, series.csv, attempts.csv, the scenario and its timeline there; for feeds "
+             "also pages.csv; for workloads "
              "of kinds append and rows also "
              "transactions.edn; for programs also their log, packets, files and cores"},
     {ROW_REPORT, .help = "write a page with pictures, tables and the story of each violation"},

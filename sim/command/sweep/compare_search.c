@@ -67,6 +67,7 @@ static void print_json(const struct search_problem *problem, const struct search
     struct json_writer json = {.file = stdout};
     json_begin_object_lines(&json, NULL);
     json_put_count(&json, "schema", 1);
+    json_put_string(&json, "commit", build_commit_tag());
     json_put_bool(&json, "met", outcome->is_met);
     json_put_count(&json, "candidates", counts.candidates);
     json_put_count(&json, "tried", counts.tried);

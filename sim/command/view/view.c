@@ -408,7 +408,7 @@ const struct command command_view = {
              "message-places, fan-out, budget (error budget), pacelc, witness (why the\n"
              "operations are not linearizable), waterfall (where the time of one operation\n"
              "went). Charts of a saved run are drawn from its files where possible. For other\n"
-             "charts, the run is repeated and must have the same trace.\n"
+             "charts, the run is repeated, and the chart says if its events differ.\n"
              "\n"
              "charts of many runs: sweep (lines over a parameter), heat-map (two parameters),\n"
              "pareto, pacelc, designs, over-seeds\n"

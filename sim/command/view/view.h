@@ -42,9 +42,9 @@ enum exit_status view_comparison(const struct view_order *order, const char *jso
  */
 bool view_choice(const struct view_order *order, enum exit_status *status);
 
-/* Reads a run saved by spacelike run --out DIR, and the options to read its scenario. On failure, prints a message and
- * returns NULL. Free with saved_run_free. */
-struct saved_run *view_saved_run(const struct view_order *order, struct scenario_options *reading);
+/* For a run saved by spacelike run --out DIR. On failure, these print a message and return NULL. */
+struct saved_run *view_saved_run(const struct view_order *order);
+struct scenario *view_saved_scenario(const struct saved_run *saved); /* with the defaults that it was run with */
 
 /*
  * Marks the requested pictures among `names`, or the one at index `usual` if none was requested. Prints a message and

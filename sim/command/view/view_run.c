@@ -18,7 +18,6 @@
 #include "viz/run/scene.h"
 #include "viz/run/witness_run.h"
 
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -37,6 +36,9 @@ struct viewed {
     struct facts *facts;
     struct run_account *account; /* NULL: the run is drawn from its files */
     struct stage_log *stage_log; /* NULL: no picture shows the stage */
+    const cJSON *summary;        /* of a saved run, if it is drawn from its files; else NULL */
+    struct phrase notice;        /* that a replay is not the saved run; or "" */
+    const struct viewed *stored; /* with a notice: the saved run, for each picture that can do with its files */
 };
 
 static bool list_pictures(struct viewed *viewed) {
@@ -52,6 +54,13 @@ static bool list_pictures(struct viewed *viewed) {
 }
 
 static uint32_t needs_of_picture(const struct viewed *viewed, const struct picture *picture) {
+    const bool has_moment = viewed->order->has_at && (picture->needs & PICTURE_NEEDS_MOMENT) != 0;
+    if (viewed->summary != NULL && (picture->needs & PICTURE_PREFERS_FILES) != 0 && !has_moment) {
+        return 0;
+    }
+    if (viewed->scenario == NULL) {
+        return picture->needs;
+    }
     const bool has_endpoints = viewed->scenario->design != NULL && (picture->needs & PICTURE_SHOWS_ENDPOINTS) != 0;
     const bool has_systems = viewed->scenario->system_count > 1 && (picture->needs & PICTURE_SHOWS_SYSTEMS) != 0;
     return picture->needs | (has_endpoints ? PICTURE_PREFERS_RUN : 0) | (has_systems ? PICTURE_NEEDS_RUN : 0);
@@ -68,7 +77,8 @@ static uint32_t needs_of(const struct viewed *viewed) {
 static bool needs_moment(const struct viewed *viewed, bool has_stage) {
     for (uint32_t i = 0; i < picture_count; i++) {
         const bool shows_stage = has_stage && (pictures[i].needs & PICTURE_SHOWS_STAGE) != 0;
-        if (viewed->is_listed[i] && (pictures[i].needs & PICTURE_NEEDS_MOMENT) != 0 && !shows_stage) {
+        if (viewed->is_listed[i] && (needs_of_picture(viewed, &pictures[i]) & PICTURE_NEEDS_MOMENT) != 0 &&
+            !shows_stage) {
             return true;
         }
     }
@@ -131,14 +141,21 @@ static bool find_node(const char *command, const struct facts *facts, const char
 }
 
 static enum exit_status draw_pictures(const struct viewed *viewed, const struct picture_data *data) {
+    const struct viewed *stored = viewed->stored;
     struct view_pictures drawn = {0};
     enum exit_status status = EXIT_HELD;
     for (uint32_t i = 0; i < picture_count && status == EXIT_HELD; i++) {
-        if (viewed->is_listed[i]) {
-            struct canvas *canvas = view_canvas(viewed->order, data->facts->title);
-            picture_draw(canvas, &pictures[i], data);
-            status = view_add(&drawn, viewed->order, pictures[i].name, canvas);
+        if (!viewed->is_listed[i]) {
+            continue;
         }
+        struct canvas *canvas = view_canvas(viewed->order, data->facts->title);
+        if (stored != NULL && (needs_of_picture(stored, &pictures[i]) & PICTURE_NEEDS_RUN) == 0) {
+            picture_draw(canvas, &pictures[i],
+                         &(struct picture_data){.facts = stored->facts, .summary = stored->summary});
+        } else {
+            picture_draw(canvas, &pictures[i], data);
+        }
+        status = view_add(&drawn, viewed->order, pictures[i].name, canvas);
     }
     return exit_worse(status, view_write(&drawn, viewed->order));
 }
@@ -302,7 +319,9 @@ static enum exit_status draw(const struct viewed *viewed) {
                                 .witness = &witness,
                                 .spans = &spans,
                                 .architecture = architecture,
-                                .violation = is_at_violation ? violation : NULL};
+                                .violation = is_at_violation ? violation : NULL,
+                                .summary = viewed->summary,
+                                .notice = viewed->notice.text};
     enum exit_status status = draw_pictures(viewed, &data);
     architecture_free(architecture);
     free(violation);
@@ -342,88 +361,68 @@ enum exit_status view_scenario(const struct view_order *order) {
     return status;
 }
 
-/* Runs the saved scenario again, and checks that the result is the same. If it is not, but the files suffice, it leaves
- * no run. */
-static bool repeat(struct viewed *viewed, const struct saved_run *saved) {
-    execute(viewed);
-    if (viewed->run->trace_hash == saved->trace_hash) {
-        return true;
-    }
-    if ((needs_of(viewed) & PICTURE_NEEDS_RUN) == 0) {
-        fprintf(stderr, "note: this run can no longer be repeated, so it is drawn from its files. They do not tell "
-                        "endpoints, regions, stale reads or waits for a fault apart\n");
-        forget_run(viewed);
-        return true;
-    }
-    fprintf(stderr,
-            "spacelike view: %s: cannot repeat this run. Its trace was %016" PRIx64 " and is now %016" PRIx64
-            ", so the scenario or the program has changed.\nFrom its files, you can still draw",
-            viewed->order->operand, saved->trace_hash, viewed->run->trace_hash);
-    for (uint32_t i = 0; i < picture_count; i++) {
-        if ((needs_of_picture(viewed, &pictures[i]) & PICTURE_NEEDS_RUN) == 0) {
-            fprintf(stderr, " %s", pictures[i].name);
+static enum exit_status draw_with_replay(const struct viewed *stored, const struct saved_run *saved) {
+    struct viewed replay = {.order = stored->order,
+                            .scenario = stored->scenario,
+                            .sets = (const char *const *)saved->sets,
+                            .set_count = saved->set_count,
+                            .tie_salt = saved->tie_salt};
+    memcpy(replay.is_listed, stored->is_listed, sizeof replay.is_listed);
+    execute(&replay);
+    replay.notice = saved_run_difference(saved, replay.run);
+    if (replay.notice.text[0] != '\0') {
+        replay.stored = stored;
+        if ((needs_of(stored) & PICTURE_NEEDS_RUN) != 0) {
+            fprintf(stderr, "spacelike view: %s: warning: %s\n", saved->folder, replay.notice.text);
+        } else {
+            fprintf(stderr,
+                    "note: this run can no longer be repeated, so it is drawn from its files, with less detail\n");
         }
     }
-    fprintf(stderr, "\n");
-    return false;
+    const enum exit_status status = draw(&replay);
+    forget_run(&replay);
+    return status;
 }
 
-struct saved_run *view_saved_run(const struct view_order *order, struct scenario_options *reading) {
-    struct text error = {0};
-    if (order->reading.has_seed || order->reading.set_count > 0) {
-        usage_error(order->command, "--seed and --set need a scenario; this is a saved run");
-        return NULL;
+static enum exit_status draw_saved(struct viewed *viewed, struct saved_run *saved) {
+    const uint32_t needs = needs_of(viewed);
+    if (viewed->scenario != NULL) {
+        viewed->run = run_prepare(viewed->scenario, &(struct run_options){0});
+    } else if ((needs & (PICTURE_NEEDS_RUN | PICTURE_SHOWS_SYSTEMS)) != 0) {
+        fprintf(stderr, "spacelike view: %s: this chart needs the scenario; overview, timeline and latency do not\n",
+                saved->folder);
+        return EXIT_INPUT;
+    } else {
+        fprintf(stderr, "note: the run is drawn without its scenario, so its nodes are unknown\n");
     }
-    struct saved_run *saved = saved_run_read(order->operand, &error);
-    if (saved == NULL) {
+    struct text error = {0};
+    viewed->facts = saved_run_facts(saved, viewed->run, &error);
+    if (viewed->facts == NULL) {
         fprintf(stderr, "%s", error.bytes);
         text_free(&error);
-        return NULL;
+        return EXIT_INPUT;
     }
-    *reading = (struct scenario_options){.models = built_in_models(),
-                                         .sets = (const char *const *)saved->sets,
-                                         .set_count = saved->set_count,
-                                         .has_seed = true,
-                                         .seed = saved->seed};
-    return saved;
+    if (viewed->scenario != NULL && (needs & (PICTURE_NEEDS_RUN | PICTURE_PREFERS_RUN)) != 0) {
+        return draw_with_replay(viewed, saved);
+    }
+    return draw(viewed);
 }
 
 enum exit_status view_folder(const struct view_order *order) {
     struct viewed viewed = {.order = order};
-    struct text error = {0};
-    enum exit_status status = EXIT_INPUT;
     if (has_choice_of_many(order) || !list_pictures(&viewed)) {
         return EXIT_INPUT;
     }
-    struct scenario_options reading;
-    struct saved_run *saved = view_saved_run(order, &reading);
+    struct saved_run *saved = view_saved_run(order);
     if (saved == NULL) {
         return EXIT_INPUT;
     }
-    struct scenario *scenario = single_read(saved->scenario, &reading);
-    if (scenario != NULL) {
-        viewed.scenario = scenario;
-        viewed.tie_salt = saved->tie_salt;
-        viewed.sets = reading.sets;
-        viewed.set_count = reading.set_count;
-        bool is_good = true;
-        if (needs_of(&viewed) & (PICTURE_NEEDS_RUN | PICTURE_PREFERS_RUN)) {
-            is_good = repeat(&viewed, saved);
-        }
-        if (viewed.run == NULL) {
-            struct run_options none = {0};
-            viewed.run = run_prepare(scenario, &none);
-            viewed.facts = saved_run_facts(saved, viewed.run, &error);
-            is_good = viewed.facts != NULL;
-        }
-        if (error.bytes != NULL) {
-            fprintf(stderr, "%s", error.bytes);
-        }
-        status = is_good ? draw(&viewed) : EXIT_INPUT;
-    }
+    struct scenario *scenario = view_saved_scenario(saved);
+    viewed.scenario = scenario;
+    viewed.summary = saved->summary.tree;
+    const enum exit_status status = draw_saved(&viewed, saved);
     forget_run(&viewed);
     scenario_free(scenario);
     saved_run_free(saved);
-    text_free(&error);
     return status;
 }

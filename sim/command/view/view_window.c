@@ -116,7 +116,9 @@ static void race_from(struct screen *screen, struct player *player) {
     text_free(&text);
 }
 
-static enum exit_status show(const struct view_order *order, struct scenario *scenario, uint64_t tie_salt) {
+/* `saved` is the run that the scenario is to repeat, or NULL. */
+static enum exit_status show(const struct view_order *order, struct scenario *scenario, const struct saved_run *saved) {
+    const uint64_t tie_salt = saved != NULL ? saved->tie_salt : 0;
     struct opened opened = {.screen = NULL};
     const struct phrase title = phrase_of("%s", scenario->title); /* the player may replace the scenario */
     if (!open_window(order, title.text, &opened)) {
@@ -128,6 +130,11 @@ static enum exit_status show(const struct view_order *order, struct scenario *sc
     if (loaded != NULL) { /* NULL if the user closed the window during the run */
         struct player_options playing = {
             .models = built_in_models(), .running = options, .offers_race = choice_race_refusal(scenario) == NULL};
+        const struct phrase notice = saved != NULL ? saved_run_difference(saved, loaded->run) : (struct phrase){""};
+        if (notice.text[0] != '\0') {
+            fprintf(stderr, "spacelike view: %s: warning: %s\n", order->operand, notice.text);
+            playing.notice = notice.text;
+        }
         struct player *player = player_new(loaded, &playing);
         const sim_time linked_at = is_link(order->operand) ? link_moment(order->operand) : -1;
         if (order->has_at || linked_at >= 0) {
@@ -146,25 +153,25 @@ static enum exit_status show(const struct view_order *order, struct scenario *sc
     return EXIT_HELD;
 }
 
-static enum exit_status read_and_show(const struct view_order *order, const char *path,
-                                      const struct scenario_options *reading, uint64_t tie_salt) {
-    struct run_options options = {.tie_salt = tie_salt};
-    struct scenario *scenario = single_read_only_one(path, reading);
+static enum exit_status show_scenario(const struct view_order *order) {
+    struct scenario *scenario = single_read_only_one(order->operand, &order->reading);
     if (scenario == NULL) {
         return EXIT_INPUT;
     }
-    single_expect_crash(scenario, reading->sets, reading->set_count, &options);
-    return show(order, scenario, tie_salt);
+    single_expect_crash(scenario, order->reading.sets, order->reading.set_count, &(struct run_options){0});
+    return show(order, scenario, NULL);
 }
 
 /* Opens a run that spacelike run --out DIR saved. */
 static enum exit_status show_folder(const struct view_order *order) {
-    struct scenario_options reading;
-    struct saved_run *saved = view_saved_run(order, &reading);
-    if (saved == NULL) {
-        return EXIT_INPUT;
+    struct saved_run *saved = view_saved_run(order);
+    struct scenario *scenario = saved != NULL ? view_saved_scenario(saved) : NULL;
+    enum exit_status status = EXIT_INPUT;
+    if (scenario != NULL) {
+        single_expect_crash(scenario, (const char *const *)saved->sets, saved->set_count,
+                            &(struct run_options){.tie_salt = saved->tie_salt});
+        status = show(order, scenario, saved);
     }
-    enum exit_status status = read_and_show(order, saved->scenario, &reading, saved->tie_salt);
     saved_run_free(saved);
     return status;
 }
@@ -174,7 +181,7 @@ enum exit_status view_window(const struct view_order *order) {
     if (stat(order->operand, &status) == 0 && S_ISDIR(status.st_mode)) {
         return show_folder(order);
     }
-    return read_and_show(order, order->operand, &order->reading, 0);
+    return show_scenario(order);
 }
 #else
 enum exit_status view_window(const struct view_order *order) {
