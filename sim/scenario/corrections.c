@@ -110,13 +110,8 @@ static bool writes_back_initial_values(const struct scenario *scenario, const cJ
     return false;
 }
 
-static bool has_deaf_paxos(const struct scenario *scenario, const cJSON *root) {
-    for (const struct fault_config *it = scenario->faults; it < scenario->faults + scenario->fault_count; it++) {
-        if (it->kind == FAULT_PARTITION && it->form == PARTITION_ONE_WAY) {
-            return has_system(scenario, root, "paxos", NULL);
-        }
-    }
-    return false;
+static bool has_faults_and_paxos(const struct scenario *scenario, const cJSON *root) {
+    return scenario->fault_count > 0 && has_system(scenario, root, "paxos", NULL);
 }
 
 static bool has_raft_bystander(const struct scenario *scenario, const cJSON *root) {
@@ -198,10 +193,10 @@ const struct correction corrections[] = {
      .touches = writes_back_initial_values,
      .figures = FIGURES_ALL},
     {.revision = 5,
-     .name = "deaf-candidate",
-     .file = "has `paxos`, and a one-way partition",
-     .now = "elects a leader although a candidate that hears nobody keeps asking",
-     .touches = has_deaf_paxos,
+     .name = "vain-candidate",
+     .file = "has faults, and `paxos`",
+     .now = "lets other nodes stand after a candidate has failed three times",
+     .touches = has_faults_and_paxos,
      .figures = FIGURES_OF_FAULTS | FIGURES_OF_ELECTIONS},
     {.revision = 5,
      .name = "silent-leader",

@@ -1,6 +1,8 @@
 /* Shrinking the scenario of a model that fails for known reasons: only these reasons must remain. */
 #include "sim/search/shrink/shrink.h"
 
+#include "sim/scenario/corrections.h"
+
 #include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
@@ -190,41 +192,48 @@ static struct shrink_result shrink(const char *text, const struct shrink_options
     return result;
 }
 
+/* `members` is the text up to the revision, which comes last. */
+static void expect_saved(const char *found, const char *members) {
+    struct text whole = {0};
+    text_add(&whole, "%s,\n  \"revision\": %u\n}\n", members, corrections_newest());
+    ck_assert_str_eq(found, whole.bytes);
+    text_free(&whole);
+}
+
 /* Two leaders need a crash of any node but the first, a request after it, and the parameter. The fault names the
  * last node, so no node can be removed. */
 START_TEST(what_does_not_matter_goes) {
     struct shrink_result result = shrink(large, &(struct shrink_options){.models = &models});
-    ck_assert_str_eq(result.scenario.bytes, "{\n"
-                                            "  \"title\": \"All there is\",\n"
-                                            "  \"duration\": \"1.03s\",\n"
-                                            "  \"systems\": {\n"
-                                            "    \"store\": {\n"
-                                            "      \"model\": \"fragile\",\n"
-                                            "      \"nodes\": 3,\n"
-                                            "      \"params\": {\"broken\": 3}\n"
-                                            "    }\n"
-                                            "  },\n"
-                                            "  \"workload\": {\n"
-                                            "    \"kind\": \"kv\",\n"
-                                            "    \"clients\": 1,\n"
-                                            "    \"arrivals\": {\"poisson\": \"5/s\"},\n"
-                                            "    \"keys\": {\n"
-                                            "      \"uniform\": {\"count\": 1}\n"
-                                            "    }\n"
-                                            "  },\n"
-                                            "  \"seed\": 2,\n"
-                                            "  \"expect\": [\n"
-                                            "    {\"check\": \"election-safety\"}\n"
-                                            "  ],\n"
-                                            "  \"faults\": [\n"
-                                            "    {\n"
-                                            "      \"name\": \"crash-1\",\n"
-                                            "      \"at\": \"500ms\",\n"
-                                            "      \"for\": \"500ms\",\n"
-                                            "      \"crash\": [\"store/3\"]\n"
-                                            "    }\n"
-                                            "  ]\n"
-                                            "}\n");
+    expect_saved(result.scenario.bytes, "{\n"
+                                        "  \"title\": \"All there is\",\n"
+                                        "  \"duration\": \"1.03s\",\n"
+                                        "  \"systems\": {\n"
+                                        "    \"store\": {\n"
+                                        "      \"model\": \"fragile\",\n"
+                                        "      \"nodes\": 3,\n"
+                                        "      \"params\": {\"broken\": 3}\n"
+                                        "    }\n"
+                                        "  },\n"
+                                        "  \"workload\": {\n"
+                                        "    \"kind\": \"kv\",\n"
+                                        "    \"clients\": 1,\n"
+                                        "    \"arrivals\": {\"poisson\": \"5/s\"},\n"
+                                        "    \"keys\": {\n"
+                                        "      \"uniform\": {\"count\": 1}\n"
+                                        "    }\n"
+                                        "  },\n"
+                                        "  \"seed\": 2,\n"
+                                        "  \"expect\": [\n"
+                                        "    {\"check\": \"election-safety\"}\n"
+                                        "  ],\n"
+                                        "  \"faults\": [\n"
+                                        "    {\n"
+                                        "      \"name\": \"crash-1\",\n"
+                                        "      \"at\": \"500ms\",\n"
+                                        "      \"for\": \"500ms\",\n"
+                                        "      \"crash\": [\"store/3\"]\n"
+                                        "    }\n"
+                                        "  ]");
     ck_assert_str_eq(result.fingerprint.text,
                      "election-safety: store/# (since # s) and store/# (since # s) are both leader of term #.");
     const struct shrink_size before = result.before, after = result.after;
@@ -272,37 +281,36 @@ START_TEST(what_is_judged_in_the_end_keeps_its_faults_and_the_calm_after_them) {
                "'workload': {'kind': 'kv', 'clients': 1, 'arrivals': {'trace': ['100ms']}, 'mix': {'write': 1}},"
                "'faults': [{'at': '1s', 'for': '100ms', 'crash': 'store/2'}], 'expect': [{'check': 'convergence'}]}",
                &(struct shrink_options){.models = &models, .most_runs = 68});
-    ck_assert_str_eq(result.scenario.bytes, "{\n"
-                                            "  \"title\": \"Forgotten\",\n"
-                                            "  \"duration\": \"603.37s\",\n"
-                                            "  \"systems\": {\n"
-                                            "    \"store\": {\n"
-                                            "      \"model\": \"forgetful\",\n"
-                                            "      \"nodes\": 2,\n"
-                                            "      \"params\": {\"lock\": 1}\n"
-                                            "    }\n"
-                                            "  },\n"
-                                            "  \"workload\": {\n"
-                                            "    \"kind\": \"kv\",\n"
-                                            "    \"clients\": 1,\n"
-                                            "    \"arrivals\": {\n"
-                                            "      \"trace\": [\"100ms\"]\n"
-                                            "    },\n"
-                                            "    \"until\": \"3.37s\"\n"
-                                            "  },\n"
-                                            "  \"expect\": [\n"
-                                            "    {\"check\": \"convergence\"}\n"
-                                            "  ],\n"
-                                            "  \"seed\": 5,\n"
-                                            "  \"faults\": [\n"
-                                            "    {\n"
-                                            "      \"name\": \"crash-1\",\n"
-                                            "      \"at\": \"200ms\",\n"
-                                            "      \"for\": \"1s\",\n"
-                                            "      \"crash\": [\"store/2\"]\n"
-                                            "    }\n"
-                                            "  ]\n"
-                                            "}\n");
+    expect_saved(result.scenario.bytes, "{\n"
+                                        "  \"title\": \"Forgotten\",\n"
+                                        "  \"duration\": \"603.37s\",\n"
+                                        "  \"systems\": {\n"
+                                        "    \"store\": {\n"
+                                        "      \"model\": \"forgetful\",\n"
+                                        "      \"nodes\": 2,\n"
+                                        "      \"params\": {\"lock\": 1}\n"
+                                        "    }\n"
+                                        "  },\n"
+                                        "  \"workload\": {\n"
+                                        "    \"kind\": \"kv\",\n"
+                                        "    \"clients\": 1,\n"
+                                        "    \"arrivals\": {\n"
+                                        "      \"trace\": [\"100ms\"]\n"
+                                        "    },\n"
+                                        "    \"until\": \"3.37s\"\n"
+                                        "  },\n"
+                                        "  \"expect\": [\n"
+                                        "    {\"check\": \"convergence\"}\n"
+                                        "  ],\n"
+                                        "  \"seed\": 5,\n"
+                                        "  \"faults\": [\n"
+                                        "    {\n"
+                                        "      \"name\": \"crash-1\",\n"
+                                        "      \"at\": \"200ms\",\n"
+                                        "      \"for\": \"1s\",\n"
+                                        "      \"crash\": [\"store/2\"]\n"
+                                        "    }\n"
+                                        "  ]");
     text_free(&result.scenario);
 }
 END_TEST
