@@ -3,8 +3,11 @@
 
 #include "sim/base/hash.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
+
+static_assert(OPERATION_COUNT <= 32, "a set of operations, such as model.operations, has 32 bits");
 
 /* ---- The table ---- */
 

@@ -9,6 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+static_assert(STAGE_MOST_NODES < 64, "a set of nodes has 64 bits, and that of all nodes is computed from the next bit");
+
 /* ---- Texts ---- */
 
 static char **slot_of(const struct stage_items *list, const char *text, size_t length) {

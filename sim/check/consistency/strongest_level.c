@@ -5,10 +5,13 @@
 #include "sim/check/linear/linear.h"
 #include "sim/measure/time/interval.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+static_assert(LEVEL_COUNT <= 32, "a set of levels has 32 bits");
 
 const char *level_name(enum consistency_level level) {
     static const char *const names[LEVEL_COUNT] = {"divergent",          "eventual",   "session",     "causal",

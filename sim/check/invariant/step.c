@@ -9,6 +9,8 @@
 #include <stdio.h>
 #include <string.h>
 
+static_assert(STEP_CHECK_END <= 31, "a set of invariants and checks of steps is an int, such as STEP_CHECKS");
+
 static_assert(RULE_COUNT <= 64, "the waived rules are the bits of one word");
 
 void steps_begin(struct invariants *invariants, const char *waived) {

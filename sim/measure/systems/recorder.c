@@ -2,6 +2,10 @@
  * be read from the cluster later. It records nothing that grows with every message. */
 #include "sim/measure/systems/recorder.h"
 
+#include <assert.h>
+
+static_assert(PROBE_KIND_COUNT <= 32, "a set of probes, such as ignored_probes, has 32 bits");
+
 /* ---- Leadership ---- */
 
 static void close_tenure(struct recorder *recorder, node_id node, sim_time at, bool has_crashed) {

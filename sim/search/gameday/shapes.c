@@ -9,6 +9,8 @@
 #include <math.h>
 #include <stdlib.h>
 
+static_assert(SHAPE_MOST_NODES <= 16, "a set of nodes has 16 bits");
+
 enum { MOST_LINKS = 2 * SHAPE_MOST_LINKS };
 
 bool shape_cuts(const struct shape *shape, uint32_t from, uint32_t to) {

@@ -10,11 +10,14 @@
 #include "viz/charts/stage/stage_internal.h"
 #include "viz/run/message_names.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+static_assert(MOST_PLACES <= 32 && MAP_MOST_NODES <= 64, "a set of places has 32 bits, and one of nodes 64");
 
 enum {
     FOOT = 22,

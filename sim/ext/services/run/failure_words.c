@@ -90,6 +90,7 @@ struct phrase cold_cache_words(const struct run *run, struct interval period) {
 
 /* Misses add load, so they explain only what load can cause. */
 static struct phrase cache_behind(const struct run *run, const struct failure_group *group) {
+    _Static_assert(FAILURE_REASON_COUNT <= 32, "a set of reasons has 32 bits");
     const uint32_t of_load = 1u << FAILURE_CONNECTIONS | 1u << FAILURE_QUEUE_FULL | 1u << FAILURE_POOL |
                              1u << FAILURE_THREADS | 1u << FAILURE_CORES;
     return (of_load >> group->reason & 1) != 0 ? cold_cache_words(run, group->period) : phrase_of("%s", "");
