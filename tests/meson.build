@@ -1,4 +1,7 @@
 check_dep = dependency('check')
+if not has_extensions # see core_alone.h; the cases that are left out leave their helpers unused
+  check_dep = declare_dependency(dependencies: check_dep, compile_args: ['-DCORE_ALONE', '-Wno-unused', '-Wno-unused-parameter'])
+endif
 gsl = dependency('gsl')
 # There are many test programs: gold links one in half the time.
 quick_link = cc.get_supported_link_arguments('-fuse-ld=gold')
@@ -126,8 +129,6 @@ units = {
   'check/test_checks': [histories, lab],
   'check/consistency/test_consistency': [histories],
   'check/message/test_delivery': [ended],
-  'check/test_both_judges': [ended],
-  'check/test_ended': [ended],
   'check/test_replicated': [ended],
   'check/invariant/test_invariant': [checks],
   'check/linear/test_linear': [histories],
@@ -140,7 +141,6 @@ units = {
   'check/message/test_stuck_messages': [ended],
   'check/data/test_timelines': [ended],
   'check/test_two_systems': [ended],
-  'check/invariant/test_judges': [checks],
   'check/invariant/test_steps': [checks],
   'check/consistency/test_strongest_level': [histories],
   'check/consistency/test_pacelc': [checks],
@@ -381,7 +381,6 @@ scripts = [
   'command/run/links',
   'command/run/aliases',
   'command/run/branches',
-  'command/hunt/guesses',
   'command/cli',
   'fuzz/fuzz_commands',
   'fuzz/fuzz_designs',
@@ -399,7 +398,6 @@ scripts = [
   'models/first_scenarios',
   'models/recoveries',
   'models/replacements',
-  'models/salted_total',
   'scenario/common_names',
   'scenario/regions',
   'scenario/levels',
@@ -432,7 +430,6 @@ scripts = [
   'docs/commands',
   'command/base/plugin',
   'command/base/released_plugins',
-  'scenario/measured',
   'scenario/schema',
   'study/released',
   'study/released_scripts',
@@ -521,7 +518,7 @@ test('study-baseline_rates', baseline_rates, protocol: 'tap', suite: 'full',
 
 test('study-stored_baseline', find_program('study/baseline/stored_baseline'), args: [spacelike, '--in-turn'], protocol: 'tap', suite: 'full',
   priority: 10)
-test('scenarios', find_program('runs/own_seeds'), args: [spacelike, 'short', has_extensions ? [] : 'core'], protocol: 'tap',
+test('scenarios', find_program('runs/own_seeds'), args: [spacelike, 'short'], protocol: 'tap',
   suite: 'quick', priority: 15)
 test('scenarios-long', find_program('runs/own_seeds'), args: [spacelike, 'long'], protocol: 'tap', suite: 'slow', priority: 15)
 test('runs-stated_numbers', find_program('runs/stated_numbers'), protocol: 'tap', suite: 'quick')
@@ -542,6 +539,7 @@ test('analysis', find_program('analysis'), args: ['--build', meson.project_build
 # What a change has to pass in addition to the tests: linters and type checkers report nothing on new lines.
 test('analysis-new', find_program('analysis'), args: ['--build', meson.project_build_root(), '--required'], protocol: 'tap',
   suite: 'lint')
+test('linting', find_program('linting'), args: meson.project_build_root(), protocol: 'tap', suite: 'lint', is_parallel: false) # both fetch tsc
 # Reads damaged copies of the given scenarios, for a limited number of rounds; with clang,
 # -Dc_args=-DFUZZ_WITH_LIBFUZZER and -fsanitize=fuzzer, libFuzzer drives it instead.
 fuzz_scenario = executable('fuzz_scenario', ['fuzz/fuzz_scenario.c', 'fuzz/mutate.c'], dependencies: fake_model)
@@ -563,11 +561,7 @@ test('fuzz-fuzz_programs-long', find_program('fuzz/fuzz_programs'), args: [space
 if has_extensions
   subdir('ext')
 endif
-need_extensions = import('fs').read('data/need-extensions.txt').split('\n')
 foreach name, dependencies : units
-  if not has_extensions and name.replace('/', '-') in need_extensions
-    continue
-  endif
   program = executable(name.underscorify(), name + '.c', dependencies: dependencies + [check_dep, gsl],
     link_args: quick_link, override_options: quick_compile)
   test(name.replace('/', '-'), program, protocol: 'tap', suite: name in slow ? 'slow' : 'quick',

@@ -12,7 +12,7 @@ from pathlib import Path
 
 NO_MATCH = 3
 SLOW = Path(__file__).with_name("data") / "slow-with-sanitizers.txt"
-NEED_EXTENSIONS = SLOW.with_name("need-extensions.txt")
+ONE_OF_EACH = SLOW.with_name("one-of-each-extension.txt")
 OPTIONAL = re.compile(r"libraft|libarchive|SDL2|lacks_window|lacks the library")
 
 
@@ -26,12 +26,25 @@ def names_optional_library(test, sources):
     return any(OPTIONAL.search(Path(name).read_text(errors="replace")) for name in sources.get(program, [program]))
 
 
+def listed_in(path, tests):
+    """A name that no test has is an error: otherwise, a renamed test would silently change its size."""
+    names = {line for line in path.read_text().splitlines() if not line.startswith("#")}
+    if unknown := names - {test["name"] for test in tests}:
+        sys.exit(f"{path}: found {min(unknown)}; expected the name of a test")
+    return names
+
+
 def chosen_tests(options):
-    slow = {line for line in SLOW.read_text().splitlines() if not line.startswith("#")}
+    tests = read_json(options.build, "tests")
+    slow = listed_in(SLOW, tests) if options.units else set()
+    kept = listed_in(ONE_OF_EACH, tests) if options.one_of_each else set()
     sources = {target["filename"][0]: [name for part in target["target_sources"] for name in part.get("sources", ())]
                for target in read_json(options.build, "targets")}
 
     def is_chosen(test):
+        is_of_extension = test["name"].startswith("ext-") or Path(test["cmd"][0]).is_relative_to(options.build / "tests/ext")
+        if options.one_of_each and is_of_extension and test["name"] not in kept:
+            return False
         if options.built and not test["depends"]:
             return False
         if options.optional and not names_optional_library(test, sources):
@@ -40,7 +53,7 @@ def chosen_tests(options):
         return (any(suite.split(":")[-1] in options.suites for suite in test["suite"]) and re.search(options.only, test["name"])
                 and test["name"] not in options.without and (is_unit or not options.units))
 
-    return [test for test in read_json(options.build, "tests") if is_chosen(test)]
+    return [test for test in tests if is_chosen(test)]
 
 
 def targets(build, tests):
@@ -106,7 +119,7 @@ def main():
     parser.add_argument("--only", default="", help="a pattern for the names of tests")
     parser.add_argument("--without", action="append", default=[], help="the name of a test to leave out")
     parser.add_argument("--units", action="store_true", help=f"only tests written in C, except those in {SLOW.name}")
-    parser.add_argument("--core", action="store_true", help=f"leaves out the tests in {NEED_EXTENSIONS.name}")
+    parser.add_argument("--one-of-each", action="store_true", help=f"of the extensions' tests, only those in {ONE_OF_EACH.name}")
     parser.add_argument("--built", action="store_true", help="only tests of something built; the others are the same in every build")
     parser.add_argument("--optional", action="store_true", help="only tests that name an optional library")
     parser.add_argument("--resume", default="", metavar="COMMIT", help="leaves out the tests that have passed on this commit")
@@ -115,8 +128,6 @@ def main():
     parser.add_argument("--targets", action="store_true", help="only prints what has to be built")
     parser.add_argument("--names", action="store_true", help="only prints the names of the tests")
     options = parser.parse_args()
-    if options.core:
-        options.without += NEED_EXTENSIONS.read_text().splitlines()
     tests = chosen_tests(options)
     names = [test["name"] for test in tests]
     if not tests:

@@ -1,5 +1,6 @@
 """Prints TAP for tests written in Python: case() for each case, then finish()."""
 
+import contextlib
 import difflib
 import json
 import os
@@ -7,13 +8,28 @@ import subprocess
 import sys
 from pathlib import Path
 
+
+def is_of_core(program):
+    """Whether a program belongs to a build without extensions."""
+    for folder in Path(program).resolve().parents:
+        options = folder / "meson-info/intro-buildoptions.json"
+        if options.exists():
+            return any(option["name"] == "extensions" and not option["value"] for option in json.loads(options.read_text()))
+    return False
+
+
+IS_CORE = len(sys.argv) > 1 and is_of_core(sys.argv[1])
 TURN = int(os.environ.get("SPACELIKE_TURN", 0))
 _count = 0
 
 
 def case(name, problems):
-    """Reports one case. It passes if the list of problems is empty; otherwise the problems are printed."""
+    """Reports one case. It passes if the list of problems is empty; otherwise the problems are printed. In a build of the
+    core, it is skipped if a problem quotes the error that the core lacks something."""
     global _count
+    if problems and is_refused(problems):
+        skip(name, "it needs an extension")
+        return
     _count += 1
     print(f"{'not ok' if problems else 'ok'} {_count} - {name}")
     for problem in problems[:50]:
@@ -33,6 +49,44 @@ def skip(name, reason):
     print(f"ok {_count} - {name} # SKIP {reason}")
 
 
+def is_refused(said):
+    """Whether the program is the core, and said that it lacks an extension."""
+    return IS_CORE and "the core has no " in str(said)
+
+
+def has_extensions(name):
+    """A condition for cases that need an extension. In a build of the core, it reports them as one skipped case."""
+    if IS_CORE:
+        skip(name, "it needs an extension")
+    return not IS_CORE
+
+
+@contextlib.contextmanager
+def unless_refused(name):
+    """Skips the rest of a block if an assertion, such as that of program.result, quotes a refusal of the core."""
+    try:
+        yield
+    except AssertionError as error:
+        if not is_refused(error):
+            raise
+        skip(name, "it needs an extension")
+
+
+def end_in_core(name):
+    """For a script whose remaining cases all need an extension."""
+    if not has_extensions(name):
+        finish()
+        sys.exit()
+
+
+def case_of_all_sources(name, problems):
+    """A case about the repository that cannot hold if the folders named ext have been deleted."""
+    if problems and not (Path(__file__).resolve().parents[1] / "sim/ext").exists():
+        skip(name, "the folders named ext are missing")
+    else:
+        case(name, problems)
+
+
 def finish():
     print(f"1..{_count}")
 
@@ -43,6 +97,17 @@ def differences(path, texts):
     if "SPACELIKE_REWRITE" in os.environ:
         path.write_text(found)
     return list(difflib.unified_diff(path.read_text().splitlines(), found.splitlines(), "expected", "found", n=1, lineterm=""))
+
+
+def differences_of_runs(path, texts):
+    """The same with a text for each run. The core makes only some of the runs, and judges and measures less.
+    So there, only the first two lines of each text are compared: the name of the run, and its trace."""
+    if not IS_CORE:
+        return differences(path, texts)
+    assert texts
+    stored = path.read_text()
+    beginnings = ["\n".join(text.splitlines()[:2]) for text in texts]
+    return [f"not in {path.name}: {text}" for text in beginnings if text not in stored]
 
 
 def seeds_in_turn(count):

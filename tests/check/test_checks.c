@@ -3,9 +3,11 @@
 #include "sim/check/checks.h"
 #include "sim/check/progress/progress.h"
 #include "sim/check/progress/stability.h"
-#include "sim/ext/models/check/isolation.h"
 #include "tests/check/histories.h"
 #include "tests/machine/lab.h"
+#ifndef CORE_ALONE
+#include "sim/ext/models/check/isolation.h"
+#endif
 
 #include <string.h>
 
@@ -217,6 +219,7 @@ static void transact(uint32_t client, int at, const struct operation_part *asked
                                              .outcome = done != NULL ? OUTCOME_OK : OUTCOME_FAIL});
 }
 
+#ifndef CORE_ALONE
 START_TEST(isolation_explains_one_anomaly_and_names_the_others) {
     open_cluster(1);
     lab_start(&lab, 1);
@@ -262,6 +265,7 @@ START_TEST(a_write_skew_names_both_transactions_and_both_keys) {
     close_cluster();
 }
 END_TEST
+#endif
 
 static Suite *make_suite(void) {
     Suite *suite = suite_create("checks");
@@ -274,8 +278,10 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_backlog_excuses_only_a_system_whose_clients_have_stopped);
     tcase_add_test(tests, leaders_are_judged_while_a_majority_is_well);
     tcase_add_test(tests, leaders_that_keep_changing_while_a_majority_is_well);
+#ifndef CORE_ALONE
     tcase_add_test(tests, isolation_explains_one_anomaly_and_names_the_others);
     tcase_add_test(tests, a_write_skew_names_both_transactions_and_both_keys);
+#endif
     suite_add_tcase(suite, tests);
     return suite;
 }

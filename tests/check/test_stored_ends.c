@@ -1,10 +1,13 @@
 /* Runs the checks of finished runs on random runs and histories, and compares the complete results with stored ones
  * (stored.h). Each check is called through its row in the table, for both systems of the run. */
+#include "sim/base/extensions.h"
 #include "sim/check/checks.h"
 #include "sim/check/data/final.h"
 #include "sim/check/progress/progress.h"
 #include "sim/check/shared_history.h"
+#ifndef CORE_ALONE
 #include "sim/ext/models/check/isolation.h"
+#endif
 
 #include "sim/inputs/graph.h"
 #include "tests/check/ended.h"
@@ -52,7 +55,9 @@ static void judge_progress_within(uint32_t system) {
 
 static void write_transactions(uint32_t system) {
     struct text text = {0};
+#ifndef CORE_ALONE
     isolation_write(ended.cluster, &ended.history, (uint16_t)system, &text);
+#endif
     stored_text("transactions", text.length > 0 ? text.bytes : "");
     text_free(&text);
 }
@@ -99,6 +104,7 @@ START_TEST(results_are_the_stored_ones) {
     const struct check *rows[16] = {NULL}, **last = rows;
     for (const struct check *check = checks; check->name != NULL; check++) {
         if (text_has_word(family->checks, check->name)) {
+            ck_assert_msg(!check_is_absent(check), EXTENSIONS_ERROR, "check", check->name);
             *last++ = check;
         }
     }

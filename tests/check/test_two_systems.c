@@ -7,9 +7,11 @@
 #include "sim/check/message/message_transactions.h"
 #include "sim/check/message/missed_messages.h"
 #include "sim/check/progress/progress.h"
-#include "sim/ext/models/check/members.h"
 #include "tests/check/ended.h"
 #include "tests/check/wanted.h"
+#ifndef CORE_ALONE
+#include "sim/ext/models/check/members.h"
+#endif
 
 #include <string.h>
 
@@ -40,6 +42,7 @@ static bool is_listed(const char *metric) {
     return is_there;
 }
 
+#ifndef CORE_ALONE
 START_TEST(live_nodes_that_are_considered_failed) {
     ended_begin(NULL);
     ended_run(SIM_SECOND);
@@ -101,6 +104,7 @@ START_TEST(suspicions_just_after_a_fault) {
     }
 }
 END_TEST
+#endif
 
 /* ---- Progress ---- */
 
@@ -489,9 +493,11 @@ END_TEST
 static Suite *make_suite(void) {
     Suite *suite = suite_create("two systems");
     TCase *tests = tcase_create("ends");
+#ifndef CORE_ALONE
     tcase_add_test(tests, live_nodes_that_are_considered_failed);
     tcase_add_test(tests, nodes_that_are_gone_and_not_missed);
     tcase_add_test(tests, suspicions_just_after_a_fault);
+#endif
     tcase_add_test(tests, one_workload_that_gets_nowhere);
     tcase_add_test(tests, replicas_that_differ);
     tcase_add_test(tests, writes_that_are_lost);

@@ -184,6 +184,7 @@ test('ext-programs-real_collapse', find_program('programs/real_collapse'), args:
   priority: -10, is_parallel: false)
 
 # Every scenario meets its expectations: with its own seed, and with twenty seeds in the full suite.
+test('ext-scenarios', find_program('../runs/own_seeds'), args: [spacelike, 'extensions'], protocol: 'tap', suite: 'quick', priority: 15)
 test('ext-capacity', find_program('capacity/capacity'), args: spacelike, protocol: 'tap', suite: 'strict')
 fuzz_service = executable('fuzz_service', ['fuzz/fuzz_service.c', '../fuzz/mutate.c'], dependencies: [simulator, models])
 every_step = files('../data/service/everything.json')
@@ -226,7 +227,10 @@ test('fuzz-history-long', fuzz_history, args: histories_of_others, protocol: 'ta
 
 units += {
   'ext/models/test_answers': [stored],
+  'ext/histories/test_both_judges': [ended],
+  'ext/histories/test_judges': [checks],
   'ext/histories/test_formats': [checks],
+  'ext/models/test_ended': [ended],
   'ext/models/test_final_reads': [ended],
   'ext/histories/test_recorded': [checks],
   'ext/histories/test_recorded_drawn': [recorded_drawn],
@@ -314,6 +318,9 @@ scripts += [
   'ext/services/collapse',
   'ext/exports/traces',
   'ext/models/transactions/runs',
+  'ext/models/salted_total',
+  'ext/measured/measured',
+  'ext/services/guesses',
   'ext/services/mended',
   'ext/services/checks',
   'ext/services/mistakes',

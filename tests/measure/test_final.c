@@ -1,7 +1,9 @@
 /* Tests which final values count: the leader's, the replicas', or those of a system in front of them. Also tests the
  * outcomes of orders with parts in several systems. */
-#include "sim/ext/models/measure/orders.h"
 #include "sim/measure/internal.h"
+#ifndef CORE_ALONE
+#include "sim/ext/models/measure/orders.h"
+#endif
 
 #include <stdlib.h>
 #include <string.h>
@@ -23,6 +25,7 @@ static const int64_t held[KEYS][NODES] = {[NOWHERE] = {NONE, NONE, NONE, NONE, N
 
 enum { ORDER_KEYS = 100, CHARGE_KEYS = 200 };
 
+#ifndef CORE_ALONE
 static const struct {
     enum outcome outcome;
     int64_t result, order, charge;
@@ -37,6 +40,7 @@ static const struct {
               {OUTCOME_INFO, 0, 10, 0, 50, ORDER_IS_LOST},   {OUTCOME_INFO, 0, 0, 10, 50, ORDER_IS_STUCK},
               {OUTCOME_OK, 1, 10, 0, 90, ORDER_IS_LOST},     {OUTCOME_OK, 1, 10, 0, 91, ORDER_IS_FRESH}};
 enum { ORDERS = sizeof orders / sizeof orders[0] };
+#endif
 
 /* ---- Systems that have the table ---- */
 
@@ -61,7 +65,9 @@ static void timer(struct node *node, void *state, uint32_t which) {
 
 static bool peek(const void *state, uint64_t key, int64_t *value) {
     if (key >= KEYS) {
+#ifndef CORE_ALONE
         *value = key >= CHARGE_KEYS ? orders[key - CHARGE_KEYS].charge : orders[key - ORDER_KEYS].order;
+#endif
         return true;
     }
     int64_t here = held[key][((const struct state *)state)->id];
@@ -205,6 +211,7 @@ START_TEST(a_leader_that_works_decides) {
 }
 END_TEST
 
+#ifndef CORE_ALONE
 static void expect_fates(bool is_charge_known) {
     static struct operation operations[ORDERS + 1];
     static const struct workload_config workload = {.name = "", .target = SHOP};
@@ -249,6 +256,7 @@ START_TEST(an_order_is_judged_by_all_its_parts) {
     world_free(world);
 }
 END_TEST
+#endif
 
 static Suite *make_suite(void) {
     Suite *suite = suite_create("final");
@@ -256,7 +264,9 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, replicas_count_with_all_their_values);
     tcase_add_test(tests, what_was_not_passed_on_counts_first);
     tcase_add_test(tests, a_leader_that_works_decides);
+#ifndef CORE_ALONE
     tcase_add_test(tests, an_order_is_judged_by_all_its_parts);
+#endif
     suite_add_tcase(suite, tests);
     return suite;
 }

@@ -2,8 +2,10 @@
 #include "sim/format/format_value.h"
 #include "sim/measure/metric.h"
 #include "sim/measure/systems/model_metrics.h"
-
+#ifndef CORE_ALONE
 #include "sim/ext/services/measure/design_metrics.h"
+#endif
+
 #include "sim/measure/direction.h"
 #include "tests/check_main.h"
 
@@ -295,6 +297,7 @@ START_TEST(of_very_many_samples_only_quantiles_may_be_off) {
 }
 END_TEST
 
+#ifndef CORE_ALONE
 START_TEST(every_metric_has_a_direction_or_says_why_not) {
     const struct metric *const tables[] = {operation_metrics, other_metrics,   endpoint_metrics,
                                            table_metrics,     service_metrics, pool_metrics};
@@ -312,6 +315,7 @@ START_TEST(every_metric_has_a_direction_or_says_why_not) {
     ck_assert_int_eq(direction_of("mine.uptime.mean"), BETTER_NEITHER);
 }
 END_TEST
+#endif
 
 static Suite *make_suite(void) {
     Suite *suite = suite_create("metric");
@@ -329,7 +333,9 @@ static Suite *make_suite(void) {
     tcase_add_test(tcase, people_read_values_in_the_unit_of_the_metric);
     tcase_add_test(tcase, terminal_and_page_print_the_same_value);
     tcase_add_test(tcase, more_is_better_of_what_one_wants_and_less_of_costs);
+#ifndef CORE_ALONE
     tcase_add_test(tcase, every_metric_has_a_direction_or_says_why_not);
+#endif
     suite_add_tcase(suite, tcase);
     return suite;
 }

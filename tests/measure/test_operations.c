@@ -1,9 +1,11 @@
 /* Latency, availability, outages and time series of histories made by hand. */
-#include "sim/ext/models/measure/admitted_requests.h"
 #include "sim/measure/clients/operations.h"
 #include "sim/measure/clients/outage.h"
 #include "sim/measure/clients/series.h"
 #include "tests/measure/made.h"
+#ifndef CORE_ALONE
+#include "sim/ext/models/measure/admitted_requests.h"
+#endif
 
 #include "tests/check_main.h"
 
@@ -174,6 +176,7 @@ START_TEST(series_has_counts_and_quantiles_of_each_bucket) {
 }
 END_TEST
 
+#ifndef CORE_ALONE
 /* The limit is two requests a second per user. The third request of the first user exceeds the limit; that of the other
  * user is rejected by mistake. */
 START_TEST(a_limit_is_that_of_each_user) {
@@ -197,6 +200,7 @@ START_TEST(a_limit_is_that_of_each_user) {
     made_end(&made);
 }
 END_TEST
+#endif
 
 static Suite *make_suite(void) {
     Suite *suite = suite_create("measure operations");
@@ -208,7 +212,9 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, an_outage_ends_with_the_last_request);
     tcase_add_test(tests, outages_reach_to_the_borders);
     tcase_add_test(tests, series_has_counts_and_quantiles_of_each_bucket);
+#ifndef CORE_ALONE
     tcase_add_test(tests, a_limit_is_that_of_each_user);
+#endif
     suite_add_tcase(suite, tests);
     return suite;
 }

@@ -1,10 +1,12 @@
 /* Metrics of random histories of two workloads on two systems, each counted again in the simplest way. */
 #include "sim/base/draw.h"
-#include "sim/ext/models/measure/admitted_requests.h"
 #include "sim/measure/clients/operations.h"
 #include "sim/measure/clients/outage.h"
 #include "sim/measure/data/lost.h"
 #include "tests/measure/made.h"
+#ifndef CORE_ALONE
+#include "sim/ext/models/measure/admitted_requests.h"
+#endif
 
 #include <math.h>
 #include <stdlib.h>
@@ -263,6 +265,7 @@ static uint32_t count_let_in_before(uint32_t last, sim_time per) {
     return count;
 }
 
+#ifndef CORE_ALONE
 START_TEST(each_user_has_a_limit) {
     static const enum operation_kind kinds[] = {OP_REQUEST};
     struct draw draw = draw_at(draw_key(4, DRAW_TEST, 1), 0);
@@ -295,12 +298,15 @@ START_TEST(each_user_has_a_limit) {
     }
 }
 END_TEST
+#endif
 
 static Suite *make_suite(void) {
     Suite *suite = suite_create("random histories");
     TCase *tests = tcase_create("counted");
     tcase_add_test(tests, operations_and_outages_are_counted);
+#ifndef CORE_ALONE
     tcase_add_test(tests, each_user_has_a_limit);
+#endif
     suite_add_tcase(suite, tests);
     return suite;
 }

@@ -494,8 +494,7 @@ START_TEST(a_mistake_is_named_with_its_place_and_what_was_expected) {
     struct scenario_options options = {.models = &fake_models};
     struct scenario *scenario = scenario_parse(text, strlen(text), "bad.json", &options, &errors);
     ck_assert_msg(scenario == NULL, "%s was read", bad[_i].name);
-    ck_assert_msg(strcmp(errors.bytes, message) == 0, "%s: said\n%sinstead of\n%s", bad[_i].name, errors.bytes,
-                  message);
+    ck_assert_msg(strcmp(errors.bytes, message) == 0, "%s: said %sinstead of\n%s", bad[_i].name, errors.bytes, message);
     text_free(&errors);
     free(message);
     free(text);

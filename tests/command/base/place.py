@@ -20,6 +20,8 @@ ENVIRONMENT = {name: value for name, value in os.environ.items() if not name.sta
 
 DESK = {"title": "Desk", "duration": "2s", "systems": {"desk": {"model": "station", "nodes": 2, "service": {"request": "2ms"}}},
         "workload": {"kind": "requests", "target": "desk", "clients": 5, "arrivals": {"poisson": "50/s"}}}
+if tap.IS_CORE:  # any system that serves requests will do
+    DESK["systems"] = {"desk": {"model": "raft", "nodes": 2}}
 FAILING = {**DESK, "workload": {**DESK["workload"], "clients": 50, "deadline": "100ms"},
            "faults": [{"name": f"down-{node}", "at": "500ms", "for": "1s", "crash": f"desk/{node}"} for node in (1, 2)],
            "expect": [{"metric": "request.availability", "at_least": 0.9}]}

@@ -3,6 +3,7 @@
 #include "sim/run/words/check_words.h"
 #include "sim/run/words/metric_words.h"
 #include "tests/check_main.h"
+#include "tests/core_alone.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -83,11 +84,13 @@ START_TEST(no_metric_shows_its_name) {
     }
     free((void *)names);
     expect(metric_label_words("cache.stampede.max"), "largest stampede");
+    skip_in_core();
     expect(metric_label_words("stats.clicks/backlog.max"), "greatest backlog in stats.clicks");
 }
 END_TEST
 
 START_TEST(a_result_takes_the_place_of_the_bound) {
+    skip_in_core(); /* which has no endpoints */
     struct expectation goal = {.kind = EXPECT_METRIC, .subject = "resolve.latency.p99", .has_high = true, .high = 0.02};
     expect(metric_goal_words(&goal), "99% of the resolve requests take at most 20 ms");
     expect(metric_result_words(&goal, 0.031, "31 ms"), "1% of the resolve requests take over 31 ms");

@@ -5,6 +5,7 @@
  * first boundary of each model is tried. CLAIMS_MODEL selects a single model, CLAIMS_PART=2/8 the second of every
  * eight, and CK_RUN_CASE one of "claims", "designs", "boundaries" and "beyond". */
 #include "tests/check_main.h"
+#include "tests/core_alone.h"
 
 #include "models/registry.h"
 #include "sim/search/hunt/hunt.h"
@@ -154,6 +155,9 @@ END_TEST
 START_TEST(a_model_is_not_accused_with_other_promises) {
     const struct design *design = &designs[_i];
     const struct model *model = model_of(design);
+    if (model == NULL) {
+        skip_in_core();
+    }
     ck_assert_ptr_nonnull(model);
     const struct hunt_result *result = hunt((struct swarm_options){.model = model}, design, 1, seeds() / 2);
     expect_no_accusation(model, result);

@@ -1,13 +1,15 @@
 /* Random scenarios: each seed gives a valid one within the model's claims, and its faults end before the quiet
  * period in which progress is required. */
 #include "tests/check_main.h"
-
+#ifndef CORE_ALONE
 #include "models/ext/cache/cache.h"
 #include "models/ext/gossip/swim.h"
+#include "sim/ext/models/check/members.h"
+#endif
+
 #include "models/leader/leader.h"
 #include "models/quorum/quorum.h"
 #include "models/raft/raft.h"
-#include "sim/ext/models/check/members.h"
 #include "sim/search/hunt/hunt.h"
 #include "sim/search/shrink/shrink.h"
 #include "tests/search/hunt/drawn_models.h"
@@ -130,6 +132,7 @@ static const struct rf_params *params_of(const struct scenario *scenario) {
     return scenario->systems[0].params;
 }
 
+#ifndef CORE_ALONE
 /* If the companion has a parameter with the same name, that one is not set. */
 START_TEST(what_a_model_needs_is_drawn_beside_it) {
     static const struct model *const both[] = {&cache_model, &rf_model};
@@ -149,6 +152,7 @@ START_TEST(what_a_model_needs_is_drawn_beside_it) {
     }
 }
 END_TEST
+#endif
 
 START_TEST(faults_stay_within_what_the_model_claims) {
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
@@ -682,6 +686,7 @@ START_TEST(some_clients_stop_in_the_midst_of_a_fault) {
 }
 END_TEST
 
+#ifndef CORE_ALONE
 START_TEST(a_failure_detector_loses_a_member_permanently) {
     static const struct model *const groups[] = {&swim_model};
     static const struct model_list list = {.models = groups, .count = 1};
@@ -698,6 +703,7 @@ START_TEST(a_failure_detector_loses_a_member_permanently) {
     ck_assert_uint_gt(losses, 10);
 }
 END_TEST
+#endif
 
 /* Few seeds have such a cut, so a share of them needs more seeds than the other tests have. */
 START_TEST(cuts_that_never_heal_are_drawn_and_judged) {
@@ -950,7 +956,9 @@ static Suite *make_suite(void) {
     tcase_add_test(cases, every_seed_draws_a_good_scenario);
     tcase_add_test(cases, a_seed_draws_the_same_again);
     tcase_add_test(cases, a_parameter_that_is_set_changes_nothing_else);
+#ifndef CORE_ALONE
     tcase_add_test(cases, what_a_model_needs_is_drawn_beside_it);
+#endif
     tcase_add_test(cases, the_roles_of_a_single_leader_are_drawn);
     tcase_add_test(cases, faults_stay_within_what_the_model_claims);
     tcase_add_loop_test(cases, a_few_seeds_replace_machines_or_change_a_ring, 0, 2);
@@ -965,7 +973,9 @@ static Suite *make_suite(void) {
     tcase_add_test(cases, some_faults_come_in_an_order_that_breaks_systems);
     tcase_add_test(cases, faults_are_aimed_at_every_type_of_message);
     tcase_add_test(cases, some_clients_stop_in_the_midst_of_a_fault);
+#ifndef CORE_ALONE
     tcase_add_test(cases, a_failure_detector_loses_a_member_permanently);
+#endif
     tcase_add_test(cases, cuts_that_never_heal_are_drawn_and_judged);
     tcase_add_test(cases, faults_end_well_before_the_run);
     tcase_add_test(hunts, correct_raft_is_not_accused);

@@ -1,5 +1,6 @@
 /* A hunt tries each choice of each parameter, and both ends of each range. The test reads the values from the drawn
  * scenarios of every model. Each exception needs a reason, and tests/data/drawn/values.txt lists them all. */
+#include "sim/base/extensions.h"
 #include "tests/check_main.h"
 
 #include "models/registry.h"
@@ -161,7 +162,7 @@ START_TEST(each_choice_and_both_ends_are_drawn) {
     if (getenv("SPACELIKE_REWRITE") != NULL) {
         file = fopen(path.bytes, "w");
         ck_assert(file != NULL && fwrite(list.bytes, 1, list.length, file) == list.length && fclose(file) == 0);
-    } else {
+    } else if (has_extensions) { /* the stored list has all models */
         ck_assert_msg(strcmp(stored, list.bytes) == 0, "%s differs; rewrite it and read the difference", path.bytes);
     }
     ck_assert_msg(strstr(list.bytes, "NEVER DRAWN") == NULL, "a value is never drawn; rewrite %s to see which",

@@ -6,7 +6,9 @@
 #include "tests/viz/made_facts.h"
 #include "viz/charts/pacelc_plot.h"
 #include "viz/charts/request_lanes.h"
+#ifndef CORE_ALONE
 #include "viz/ext/capacity/load_curves.h"
+#endif
 
 #include <check.h>
 #include <math.h>
@@ -337,6 +339,7 @@ END_TEST
 
 /* ---- Latency against load ---- */
 
+#ifndef CORE_ALONE
 /* The time in an M/M/1 queue is exponential with the rate 1000/s minus the load. The messages add 2 ms. */
 START_TEST(the_curve_of_a_queue_follows_its_closed_form) {
     struct scenario *scenario = parse(
@@ -367,6 +370,7 @@ START_TEST(the_curve_of_a_queue_follows_its_closed_form) {
     scenario_free(scenario);
 }
 END_TEST
+#endif
 
 static Suite *make_suite(void) {
     Suite *suite = suite_create("plots");
@@ -379,7 +383,9 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, limits_are_drawn_only_where_they_apply);
     tcase_add_loop_test(tests, the_marks_of_a_timeline_are_the_cells_of_the_table, 0, DESIGNS);
     tcase_add_loop_test(tests, one_failure_and_one_stale_read_are_seen, 0, 3);
+#ifndef CORE_ALONE
     tcase_add_test(tests, the_curve_of_a_queue_follows_its_closed_form);
+#endif
     suite_add_tcase(suite, tests);
     return suite;
 }

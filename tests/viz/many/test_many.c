@@ -4,9 +4,11 @@
 #include "sim/study/sweep/store.h"
 #include "tests/viz/made_facts.h"
 #include "tests/viz/made_many.h"
-#include "viz/ext/reproductions/reproduced.h"
 #include "viz/pictures/pictures_many.h"
 #include "viz/report/html_many.h"
+#ifndef CORE_ALONE
+#include "viz/ext/reproductions/reproduced.h"
+#endif
 
 #include <check.h>
 #include <math.h>
@@ -254,6 +256,7 @@ END_TEST
 
 /* ---- Measured figures beside published ones ---- */
 
+#ifndef CORE_ALONE
 static const struct reproduced figures[] = {
     {"mean stay at a load of 0.8", 0.05, 0.0502, 0.0492, 0.0511, "given 50.00 ms", "50.19 ms", REPRODUCED_AGREES},
     {"a figure that is not what was published, whose name is longer than it should be", 100, 320, 300, 340, "given 100",
@@ -278,6 +281,7 @@ START_TEST(published_figures_stand_beside_ours) {
     }
 }
 END_TEST
+#endif
 
 /* ---- Reading ---- */
 
@@ -445,7 +449,9 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_sweep_draws_what_moved_most_and_nothing_that_stayed);
     tcase_add_test(tests, a_varied_setting_is_named_in_words);
     tcase_add_test(tests, a_model_s_time_has_the_model_s_words);
+#ifndef CORE_ALONE
     tcase_add_test(tests, published_figures_stand_beside_ours);
+#endif
     tcase_add_test(tests, the_json_of_a_comparison_is_read);
     tcase_add_test(tests, what_it_was_made_for_is_drawn_where_nothing_usual_is);
     tcase_add_test(tests, other_json_is_refused);

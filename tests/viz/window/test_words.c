@@ -2,12 +2,15 @@
 #include "models/registry.h"
 #include "sim/format/json.h"
 #include "sim/run/words/answer.h"
+#include "tests/core_alone.h"
 #include "tests/viz/made_facts.h"
 #include "viz/charts/charts.h"
 #include "viz/charts/ribbon.h"
-#include "viz/ext/workbench/board.h"
 #include "viz/run/fact_sides.h"
 #include "viz/window/player.h"
+#ifndef CORE_ALONE
+#include "viz/ext/workbench/board.h"
+#endif
 
 #include <check.h>
 #include <math.h>
@@ -81,8 +84,11 @@ static const char *member(const cJSON *object, const char *key) {
 /* What the page gets. Free it with cJSON_Delete. */
 static cJSON *page_board(void) {
     struct text text = {0};
+    skip_in_core();
+#ifndef CORE_ALONE
     const struct board board = board_of(loaded()->run, loaded()->facts, &loaded()->readings);
     board_put_run(&board, NULL, NULL, &(struct json_writer){.out = &text});
+#endif
     cJSON *root = cJSON_Parse(text.bytes);
     text_free(&text);
     return root;
