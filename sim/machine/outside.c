@@ -29,6 +29,26 @@ const struct node *outside_peer(const struct node *node, node_id id) {
     return peer != NULL && peer->system->model == node->system->model ? peer : NULL;
 }
 
+struct outside_link outside_link(struct node *node, node_id to) {
+    struct cluster *cluster = node->cluster;
+    const struct path_config *path = net_link(cluster, node->id, to)->path;
+    struct outside_link link = {path->loss > 0, path->bits_per_second};
+    const double ports[] = {node->system->port_bits_per_second, cluster->nodes[to].system->port_bits_per_second};
+    for (size_t i = 0; i < sizeof ports / sizeof ports[0]; i++) {
+        const double speed = ports[i] > 0 ? ports[i] : cluster->config->network->base.bits_per_second;
+        if (speed > 0 && (link.bits_per_second == 0 || speed < link.bits_per_second)) {
+            link.bits_per_second = speed;
+        }
+    }
+    for (uint32_t i = 0; i < cluster->active_count; i++) {
+        const struct active_fault *it = &cluster->active[i];
+        if (it->config->kind == FAULT_DEGRADE && it->config->loss > 0 && it->from[node->id] && it->to[to]) {
+            link.loses = true;
+        }
+    }
+    return link;
+}
+
 void outside_lead(struct node *node) {
     node_probe(node, PROBE_ROLE, ROLE_LEADER, ++node->cluster->outside_terms, 0);
 }

@@ -52,6 +52,12 @@ struct life *outside_life(struct cluster *cluster, node_id id); /* NULL: it has 
 uint32_t outside_node_count(const struct node *node);
 const struct node *outside_peer(const struct node *node, node_id id); /* NULL: no node of the same model has this id */
 
+struct outside_link {
+    bool loses;             /* some packets, at present */
+    double bits_per_second; /* of the slowest of the link and its two ports; 0: no limit */
+};
+struct outside_link outside_link(struct node *node, node_id to);
+
 /* Reports the node as the leader, in the next term. Terms count these reports, in all systems together. */
 void outside_lead(struct node *node);
 /* The same for another node, unless it is down or leads already. */

@@ -84,7 +84,7 @@ test('ext-programs-program_verdicts', find_program('programs/program_verdicts'),
 foreach name : ['network', 'sockets', 'disk']
   test('ext-programs-server_' + name, find_program('programs/server_' + name), args: spacelike, protocol: 'tap', suite: 'quick')
 endforeach
-foreach name : ['application', 'calls', 'linux']
+foreach name : ['application', 'calls', 'linux', 'tcp']
   test('ext-programs-server_' + name, find_program('programs/server_' + name), args: spacelike, protocol: 'tap', suite: 'slow')
 endforeach
 foreach name : ['image_files', 'image_nodes', 'image_container']

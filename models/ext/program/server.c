@@ -14,8 +14,6 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { HEADER_BYTES = 52 }; /* of IPv4, and of TCP with timestamps */
-
 enum program_role program_role(const struct node *node) {
     return (enum program_role)((const struct program_params *)node_params(node))->role;
 }
@@ -41,12 +39,49 @@ static void tell_life(struct node *node, struct machine_event event) {
 
 /* ---- Packets ---- */
 
+/* Segments travel together, which saves events, unless the link treats them differently. A link with loss gets them
+ * singly. A slow one gets a millisecond's worth, and at least two, as from Linux (tcp_min_tso_segs). */
+static uint32_t piece_bytes(struct node *node, node_id to, uint32_t length) {
+    const struct outside_link link = outside_link(node, to);
+    const double in_millisecond = link.bits_per_second / 8000;
+    if (link.loses) {
+        return WIRE_SEGMENT;
+    }
+    if (in_millisecond == 0 || in_millisecond >= length) {
+        return length;
+    }
+    const uint32_t segments = (uint32_t)in_millisecond / WIRE_SEGMENT;
+    return WIRE_SEGMENT * (segments > 2 ? segments : 2);
+}
+
+static void send_segments(struct node *node, node_id to, const struct wire *wire) {
+    const uint32_t most = piece_bytes(node, to, wire->length);
+    struct text body = {0};
+    for (uint32_t done = 0; done < wire->length; done += most) {
+        struct wire piece = *wire;
+        piece.at += done;
+        piece.length = wire->length - done < most ? wire->length - done : most;
+        piece.is_last = wire->is_last && done + piece.length == wire->length;
+        body.length = 0;
+        text_add_bytes(&body, (const char *)&piece, sizeof piece);
+        text_add_bytes(&body, (const char *)(wire + 1) + done, piece.length);
+        const uint32_t headers = (piece.length + WIRE_SEGMENT - 1) / WIRE_SEGMENT * WIRE_HEADERS;
+        node_send(node, to, (struct outgoing){PROGRAM_PACKET, piece.length + headers, body.bytes, body.length});
+    }
+    text_free(&body);
+}
+
 /* A packet to an address that no server or client has is lost. */
 static void send_packet(struct node *node, const struct wire *wire) {
     node_id to = wire->to - WIRE_FIRST_ADDRESS;
-    if (has_network(outside_peer(node, to))) {
+    if (!has_network(outside_peer(node, to))) {
+        return;
+    }
+    if (wire->kind == WIRE_DATA && wire->length > WIRE_SEGMENT) {
+        send_segments(node, to, wire);
+    } else {
         node_send(node, to,
-                  (struct outgoing){PROGRAM_PACKET, wire->length + HEADER_BYTES, wire, sizeof *wire + wire->length});
+                  (struct outgoing){PROGRAM_PACKET, wire->length + WIRE_HEADERS, wire, sizeof *wire + wire->length});
     }
 }
 

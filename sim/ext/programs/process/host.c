@@ -54,6 +54,7 @@ bool wire_refuse(const struct wire *wire, struct wire *reply) {
     if (wire->kind == WIRE_DATA && wire->length == 0 && wire->is_last) {
         reply->kind = WIRE_ACK;
         reply->received = wire->at + 1;
+        reply->echo = wire->sent_at;
         reply->is_last = true;
     }
     if (wire->kind == WIRE_ACK) {

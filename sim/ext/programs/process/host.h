@@ -40,6 +40,12 @@ enum wire_kind {
     WIRE_UNREACHABLE /* no socket has taken a datagram */
 };
 
+enum {
+    WIRE_HEADERS = 52,                  /* bytes of IPv4, and of TCP with timestamps */
+    WIRE_SEGMENT = 1500 - WIRE_HEADERS, /* on Ethernet; a packet of data may hold several segments */
+    WIRE_BLOCKS = 3                     /* RFC 2018, 3 */
+};
+
 /* A packet's header. Its bytes follow. Places in a stream count from 0, and the end of the stream takes one place. */
 struct wire {
     uint64_t connection; /* a random number */
@@ -47,13 +53,20 @@ struct wire {
     uint64_t received;   /* places of the opposite stream that the sender has received */
     uint64_t passed;     /* how many of those bytes it has passed on to its program */
     uint64_t urgent;     /* the place after the last urgent byte; 0: none */
-    uint32_t from, to;   /* addresses */
+    sim_time sent_at;    /* by the sender's clock (RFC 7323) */
+    sim_time echo;       /* the greatest `sent_at` that the sender has received, except in mere acknowledgements */
+    struct wire_block {
+        uint32_t from, to;
+    } blocks[WIRE_BLOCKS]; /* further places that it has received, counted from `received` */
+    uint32_t from, to;     /* addresses */
     uint32_t length;
     uint16_t from_port, to_port;
     uint16_t kind;               /* enum wire_kind */
     uint8_t hops, traffic_class; /* a datagram's time to live, and its type of service */
-    uint16_t is_to_server;
-    uint16_t is_last; /* the stream ends here; in an acknowledgement: the end of the opposite stream has arrived */
+    bool is_to_server;
+    bool has_duplicate;    /* the last data that the sender got were not new (RFC 2883) */
+    bool has_fixed_buffer; /* the sender's program has set SO_RCVBUF */
+    bool is_last;          /* the stream ends here; in an acknowledgement: the end of the opposite stream has arrived */
 };
 
 bool wire_is_local(uint32_t address); /* whether it is a loopback address */

@@ -27,7 +27,7 @@ elif has_processes
     'server/addresses.c', 'server/calls.c',
     'server/file_calls.c', 'server/shortcuts.c', 'server/socket_calls.c',
     'server/sockets.c', 'server/tcp.c', 'server/transfer.c', 'server/udp.c', 'server/volume.c', 'server/volume_harm.c']
-  process_sources += ['server/interfaces.c', 'server/options.c', 'server/pairs.c', 'server/ports.c']
+  process_sources += ['server/congestion.c', 'server/flight.c', 'server/interfaces.c', 'server/options.c', 'server/pairs.c', 'server/ports.c']
 else
   process_sources += ['absent.c', 'machine/folder.c', 'machine/folder_signal.c', 'no_host.c']
 endif

@@ -106,6 +106,10 @@ int socket_number(const struct socket *socket, int level, int name) {
     return number;
 }
 
+bool socket_has_option(const struct socket *socket, int level, int name) {
+    return find(socket, level, name) != NULL;
+}
+
 bool socket_resets_at_close(const struct socket *socket) {
     const struct option *option = find(socket, SOL_SOCKET, SO_LINGER);
     struct linger linger = {0};
@@ -226,9 +230,8 @@ static int mtu_of(const struct process *process, const struct socket *socket) {
     return socket_is_local(process, socket) ? LOOPBACK_MTU - 1 : ETHERNET_MTU;
 }
 
-static int segment_size_of(const struct process *process, const struct socket *socket) {
-    enum { HEADERS = 52 }; /* of IPv4, and of TCP with timestamps */
-    return mtu_of(process, socket) - HEADERS;
+int socket_segment_size(const struct process *process, const struct socket *socket) {
+    return mtu_of(process, socket) - WIRE_HEADERS;
 }
 
 static uint8_t state_of(const struct socket *socket) {
@@ -246,18 +249,21 @@ static uint8_t state_of(const struct socket *socket) {
     return socket->is_last_acknowledged ? TCP_CLOSE : socket->has_ended_first ? TCP_CLOSING : TCP_LAST_ACK;
 }
 
-/* What is not simulated, such as the round trip, is 0. For a listener, two fields describe its queue. */
+/* What is not simulated is 0. For a listener, two fields describe its queue. */
 static struct tcp_info info_of(const struct process *process, const struct socket *socket) {
-    uint32_t segment = (uint32_t)segment_size_of(process, socket);
-    uint32_t unacknowledged = (uint32_t)((socket->out.length + segment - 1) / segment);
+    uint32_t segment = (uint32_t)socket_segment_size(process, socket);
+    const struct flight *flight = &socket->flight;
     return (struct tcp_info){.tcpi_state = state_of(socket),
                              .tcpi_retransmits = socket->retry_at != SIM_NEVER ? (uint8_t)socket->tries : 0,
                              .tcpi_probes = (uint8_t)socket->probes,
                              .tcpi_snd_mss = segment,
                              .tcpi_rcv_mss = segment,
-                             .tcpi_unacked = socket->state == SOCKET_LISTENING ? socket->queued : unacknowledged,
+                             .tcpi_unacked = socket->state == SOCKET_LISTENING ? socket->queued : flight->count,
                              .tcpi_sacked = socket->backlog,
                              .tcpi_last_ack_recv = (uint32_t)((process->now - socket->heard_at) / SIM_MILLISECOND),
+                             .tcpi_rtt = (uint32_t)(flight->trip / SIM_MICROSECOND),
+                             .tcpi_rttvar = (uint32_t)(flight->trip_deviation / SIM_MICROSECOND),
+                             .tcpi_snd_cwnd = (uint32_t)flight->congestion.window,
                              .tcpi_pmtu = (uint32_t)mtu_of(process, socket)};
 }
 
@@ -308,7 +314,7 @@ static uint32_t read_option(const struct process *process, struct socket *socket
     if (rule->level == SOL_SOCKET) {
         number = socket_fact(socket, rule->name, theirs);
     } else if (rule->level == IPPROTO_TCP && rule->name == TCP_MAXSEG && socket->state == SOCKET_OPEN) {
-        number = segment_size_of(process, socket);
+        number = socket_segment_size(process, socket);
     } else if (rule->level == IPPROTO_IP && rule->name == IP_MTU) {
         number = mtu_of(process, socket);
     }

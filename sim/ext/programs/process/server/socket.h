@@ -7,6 +7,7 @@
 #ifndef SIM_PROCESS_SERVER_SOCKET_H
 #define SIM_PROCESS_SERVER_SOCKET_H
 
+#include "sim/ext/programs/process/server/flight.h"
 #include "sim/ext/programs/process/tracer/internal.h"
 
 #include <netinet/in.h>
@@ -64,17 +65,22 @@ struct socket {
     uint32_t backlog, queued; /* a listener's limit, and its number of complete connections */
 
     uint64_t connection;
-    struct text out;       /* sent, but not acknowledged */
-    uint64_t acknowledged; /* place of the first byte of `out` */
-    uint64_t peer_passed;  /* bytes that the peer has passed on to its program */
-    uint64_t urgent;       /* as in a packet */
-    uint32_t small_buffer; /* size of its send buffer, if the program has reduced it; otherwise 0 */
-    uint32_t writes;       /* calls since our end was last read */
+    struct text out;                /* the end of what the program has written, with all that is not acknowledged */
+    uint64_t written, acknowledged; /* numbers of bytes */
+    struct flight flight;           /* once it is open */
+    uint64_t grown_window;          /* bytes; it never shrinks */
+    uint64_t peer_passed;           /* bytes that the peer has passed on to its program */
+    uint64_t urgent;                /* as in a packet */
+    uint32_t small_buffer;          /* size of its send buffer, if the program has reduced it; otherwise 0 */
+    uint32_t writes;                /* calls since our end was last read */
     bool has_sent_last, is_last_acknowledged;
     bool has_ended_first; /* its stream has ended before the peer's, so TIME_WAIT follows */
     struct text in;       /* received, but not passed on, because the program's buffer is full */
     uint64_t received;
     struct segment *early;
+    uint64_t latest;    /* place of the data that arrived last */
+    sim_time echo;      /* as in a packet */
+    bool has_duplicate; /* likewise */
     bool has_last, has_passed_last, owes_ack;
     bool has_urgent_byte; /* one that was taken out of the stream, and waits for MSG_OOB */
     char urgent_byte;
@@ -127,7 +133,9 @@ uint32_t socket_source(const struct process *process, const struct socket *socke
 long option_set(const struct process *process, const struct thread *thread, struct socket *socket, int theirs);
 long option_tell(const struct process *process, const struct thread *thread, struct socket *socket, int theirs);
 void options_copy(struct socket *to, const struct socket *from);
-int socket_number(const struct socket *socket, int level, int name); /* the option's value, or its default */
+int socket_number(const struct socket *socket, int level, int name);      /* the option's value, or its default */
+bool socket_has_option(const struct socket *socket, int level, int name); /* the program has set it */
+int socket_segment_size(const struct process *process, const struct socket *socket);
 bool socket_resets_at_close(const struct socket *socket);
 /* SO_RCVTIMEO or SO_SNDTIMEO; SIM_NEVER: none. `socket` is NULL for a Unix socket or a pipe. */
 sim_time socket_patience(const struct socket *socket, int theirs, int name);
