@@ -50,7 +50,7 @@ enum product_condition {
     GAP_RESTART = 16,
     GAP_REPLACE = 32,
     GAP_SLOW_DISK = 64,
-    GAP_SNAPSHOT = 128,     /* a follower is sent one */
+    GAP_SNAPSHOT = 128,     /* a follower is sent one in vain */
     GAP_TRANSACTION = 256,  /* of a workload */
     GAP_REPEAT = 512,       /* a client repeats a request that must not act twice */
     GAP_SERVER_DOWN = 1024, /* like GAP_DOWN and GAP_CUT, for a system that it calls */

@@ -270,6 +270,7 @@ static const struct product_setting cassandra[] = {
     {"gc_grace_seconds", "10 days", "\"tombstone_grace\": \"864000s\"", NULL},
     {"nodetool repair", "manual", "\"anti_entropy\": \"0s\"", NULL},
     {"conflicts", "last write wins", "\"versions\": \"last_write\"", NULL},
+    {"speculative_retry", "99p", NULL, "a percentile of the latency; \"speculate_after\" is a fixed time"},
     {"commitlog_sync", "periodic, 10 s", NULL, "\"disk\" of the system"},
     END,
 };
@@ -464,6 +465,13 @@ static const struct product_setting redis_options[] = {
     END,
 };
 
+static const struct product_setting zookeeper_options[] = {
+    {"weight*, group*", "any", NULL, "weighted quorums; each voter has one vote"},
+    {"reconfigEnabled", "any", NULL, "the members never change"},
+    {"globalOutstandingLimit", "any", NULL, "a server takes any number of requests"},
+    END,
+};
+
 static const struct product_setting etcd_options[] = {
     {"serializable", "true", "\"stale_reads\": \"any\"", NULL},
     {"consistency", "s", "\"stale_reads\": \"any\"", "(of etcdctl)"},
@@ -478,6 +486,8 @@ static const struct product_setting consul_options[] = {
     {"consistency mode, consistency", "stale", "\"stale_reads\": \"any\"", ASK_FOLLOWERS},
     {"consistency mode, consistency", "consistent", "\"reads\": \"read_index\"", NULL},
     {"stale", "true", "\"stale_reads\": \"any\"", ASK_FOLLOWERS},
+    {"autopilot*, cleanup_dead_servers", "any", NULL, "a failed server stays a member"},
+    {"min_quorum", "any", NULL, "a failed server stays a member, as if this were the number of servers"},
     {"SnapshotInterval", "any", NULL, "a node takes a snapshot as soon as it reaches SnapshotThreshold"},
     END,
 };
@@ -535,6 +545,8 @@ static const struct product_setting cassandra_options[] = {
     {"consistency, consistency_level", "ANY", NULL, "a hint never counts as a reply"},
     {"serial_consistency", "SERIAL", NULL, "lightweight transactions are missing; the model paxos is closest"},
     {"replication_factor, rf", "3", "\"n\": 3", "(times the number of regions, as with NetworkTopologyStrategy)"},
+    {"speculative_retry", "50ms", "\"speculate_after\": \"50ms\"", NULL},
+    {"speculative_retry", "NONE", "\"speculate_after\": \"0s\"", NULL},
     {"hinted_handoff_enabled", "false", "\"handoff\": \"none\"", NULL},
     {"max_hint_window_in_ms", "3 h", "\"hint_window\": \"3h\"", "(before 4.1)"},
     {"max_hint_window*", "0", "\"hint_window\": \"1ms\"", "(\"0s\" would mean no limit)"},
@@ -665,7 +677,8 @@ static const struct product_gap zookeeper_gaps[] = {
     {GAP_NO_RETRY, NULL, "clients that go on to another server, so fewer requests fail; for that, set \"retries\""},
     {GAP_DOWN | GAP_CUT, NULL,
      "the time that clients need to connect again; clients that keep new requests until then"},
-    {GAP_UNASKED, NULL, "the tree of znodes; reconfiguration"},
+    {GAP_UNASKED, NULL,
+     "the tree of znodes, and its ACLs; reconfiguration; weighted quorums; limits on requests in flight"},
     NO_MORE_GAPS,
 };
 
@@ -698,6 +711,9 @@ static const struct product_gap spanner_gaps[] = {
 };
 
 static const struct product_gap consul_gaps[] = {
+    {GAP_DOWN | GAP_CUT, NULL,
+     "autopilot, which removes a failed server unless min_quorum forbids it, so that its return may not restore a "
+     "majority"},
     {GAP_SNAPSHOT, NULL, "SnapshotInterval, so the model trims its log sooner"},
     {GAP_CUT, NULL, "a cut-off leader steps down after 2.5 s, the model's after 5 s"},
     {GAP_REGIONS, NULL, "federation, for which each region needs a system of its own"},
@@ -888,8 +904,8 @@ static const struct product_driver prefetching_driver = {.batch = 64};
     .nodes = 3, .settings = cassandra, .options = cassandra_options, .driver = &cassandra_driver,                      \
     .keys = "\"disk\": {\"when\": {\"every\": \"10s\"}}",                                                              \
     .left = {[PRODUCT_IDLE] = "handoff_after write_reads",                                                             \
-             [PRODUCT_YOURS] = "n read_level write_level scope placement members",                                     \
-             [PRODUCT_INNER] = "coordinator forwarding ring speculate_after",                                          \
+             [PRODUCT_YOURS] = "n read_level write_level scope placement members speculate_after",                     \
+             [PRODUCT_INNER] = "coordinator forwarding ring",                                                          \
              [PRODUCT_UNKNOWN] = "timestamps hint_interval"}
 #define ONLY_TIMERS_OF_RAFT                                                                                            \
     {                                                                                                                  \
@@ -1075,6 +1091,7 @@ const struct product product_table[] = {
      .scenario = "zab/healthy.json",
      .nodes = 3,
      .settings = zookeeper,
+     .options = zookeeper_options,
      .left = {[PRODUCT_YOURS] = "observers", [PRODUCT_INNER] = "max_clock_drift_ppm"},
      .source =
          "ZooKeeper 3.8, zoo_sample.cfg, FastLeaderElection.java and Learner.java, https://github.com/apache/zookeeper",
@@ -1467,13 +1484,13 @@ const struct product product_table[] = {
      .scenario = "feed/hybrid.json"},
     {.names = "mastodon",
      .model = "feed",
-     .how = "with posts that are pushed, for one server",
+     .how = "with \"fanout\": \"push\", for one server",
      .scenario = "feed/push.json",
      .source = "Mastodon, feed_insert_worker.rb, https://github.com/mastodon/mastodon",
      .not_modelled = mastodon_gaps},
     {.names = "bluesky",
      .model = "feed",
-     .how = "with posts that are pushed, and timelines that may drop some",
+     .how = "with \"fanout\": \"push\", and a \"follow_limit\" above which timelines drop posts",
      .scenario = "feed/lossy.json",
      .source = "When Imperfect Systems are Good, Actually: Bluesky's Lossy Timelines, "
                "https://jazco.dev/2025/02/19/imperfection/",

@@ -182,8 +182,8 @@ static void add_model_advice(struct findings *findings, const struct scenario *s
 
 /* Systems of one product often meet the same gaps, so the gaps themselves are the subject. */
 static void add_product_gaps(struct findings *findings, const struct run *run, uint32_t system) {
-    const struct phrase gaps = product_gaps_words(run, system);
-    if (gaps.text[0] != '\0') {
+    struct phrase gaps;
+    for (uint32_t part = 0; (gaps = product_gaps_words(run, system, part)).text[0] != '\0'; part++) {
         findings_add_detail(findings, FINDING_PRODUCT_DIFFERS, gaps.text, phrase_of("n%s", gaps.text + 1));
     }
 }

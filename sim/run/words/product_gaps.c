@@ -134,16 +134,17 @@ static uint32_t conditions_met(const struct run *run, uint32_t index) {
     if (dist_mean(&system->disk_sync) > (double)slow_sync) {
         met |= GAP_SLOW_DISK;
     }
-    double bytes = 0;
-    if (measures_value_of(run->measures, index, "raft.install.bytes", measures_find_window(run->measures, "all"),
-                          &bytes) &&
-        bytes > 0) {
+    double outdated = 0;
+    if (measures_value_of(run->measures, index, "raft.snapshot.outdated.count",
+                          measures_find_window(run->measures, "all"), &outdated) &&
+        outdated > 0) {
         met |= GAP_SNAPSHOT;
     }
     return met;
 }
 
-static struct phrase gaps_of(const struct run *run, uint32_t index, const struct product *product, const cJSON *item) {
+static struct phrase gaps_of(const struct run *run, uint32_t index, const struct product *product, const cJSON *item,
+                             uint32_t part) {
     const char *like = json_get(item, "like")->valuestring;
     const struct system_config *system = &run->scenario->systems[index];
     const struct traits traits = {.model = system->model, .params = system->params, .copies = system->nodes};
@@ -157,14 +158,21 @@ static struct phrase gaps_of(const struct run *run, uint32_t index, const struct
         if ((gap->conditions & met) == 0 || !traits_apply(&traits, gap->when)) {
             continue;
         }
+        if (strlen(words.text) + strlen("; ") + strlen(gap->text) >= sizeof words.text) {
+            if (part == 0) {
+                break;
+            }
+            part--;
+            words.text[0] = '\0';
+        }
         char name[PRODUCT_NAME_BYTES];
         words = words.text[0] == '\0' ? phrase_of("Not modelled for %s: %s", product_name(like, name), gap->text)
                                       : phrase_of("%s; %s", words.text, gap->text);
     }
-    return words;
+    return part == 0 ? words : (struct phrase){""};
 }
 
-struct phrase product_gaps_words(const struct run *run, uint32_t system) {
+struct phrase product_gaps_words(const struct run *run, uint32_t system, uint32_t part) {
     struct phrase words = {""};
     if (strstr(run->scenario->resolved, "\"like\"") == NULL) {
         return words;
@@ -173,7 +181,7 @@ struct phrase product_gaps_words(const struct run *run, uint32_t system) {
     const cJSON *item = json_get(json_get(root, "systems"), run->scenario->systems[system].name);
     const struct product *product = like_product(item);
     if (product != NULL && product->not_modelled != NULL) {
-        words = gaps_of(run, system, product, item);
+        words = gaps_of(run, system, product, item, part);
     }
     cJSON_Delete(root);
     return words;

@@ -27,6 +27,7 @@ static void fail_product(struct reader *reader, const cJSON *like) {
         product_differences(like->valuestring, &models);
         reader_fail(reader, like, "the defaults of \"%s\" are not recorded; expected \"model\": %s", like->valuestring,
                     models.bytes);
+        problems_keep_only_last(&reader->source->problems); /* the model may complete other systems, as a feed does */
     } else if (find_model(reader, like->valuestring) != NULL) {
         reader_fail(reader, like, "\"%s\" is a model, not a product; expected \"model\" instead of \"like\"",
                     like->valuestring);

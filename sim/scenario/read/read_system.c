@@ -1,6 +1,7 @@
 /* The systems: their models, and the number and properties of their machines. */
 #include "sim/scenario/common_name.h"
 #include "sim/scenario/explain/products.h"
+#include "sim/scenario/like.h"
 #include "sim/scenario/placement.h"
 #include "sim/scenario/product.h"
 #include "sim/scenario/read/additions.h"
@@ -368,6 +369,28 @@ static void fail_params(struct reader *reader, const cJSON *item, const cJSON *a
     text_free(&message);
 }
 
+/* An unknown parameter of a product may ask for something that its model lacks, and that no run can meet. */
+static void add_unasked_gaps(struct problems *problems, uint32_t first, const struct product *product) {
+    struct problem *unknown = NULL;
+    for (uint32_t i = first; i < problems->kept && unknown == NULL; i++) {
+        const char *message = problems->items[i].message;
+        if (strstr(message, "unknown key") != NULL &&
+            message[strlen(message) - 1] != '?') { /* it suggests no other key */
+            unknown = &problems->items[i];
+        }
+    }
+    if (unknown == NULL || product == NULL || product->not_modelled == NULL) {
+        return;
+    }
+    const char *before = ". Not modelled: ";
+    for (const struct product_gap *gap = product->not_modelled; gap->text != NULL; gap++) {
+        if (gap->conditions == GAP_UNASKED) {
+            unknown->message = arena_format(problems->arena, "%s%s%s", unknown->message, before, gap->text);
+            before = "; ";
+        }
+    }
+}
+
 static void read_params(struct reader *reader, const cJSON *item, struct system_config *system) {
     if (system->model == NULL) {
         return;
@@ -384,6 +407,7 @@ static void read_params(struct reader *reader, const cJSON *item, struct system_
     }
     read_common_names(reader, system->model, cJSON_GetObjectItemCaseSensitive(item, "params"));
     reader_object(reader, type, given, params);
+    add_unasked_gaps(&reader->source->problems, before, like_product(item));
     follow_election_timeout(item, system->model, params);
     if (reader->source->problems.count == before && system->model->check_params != NULL && system->nodes > 0) {
         const char *wrong = system->model->check_params(params, system->nodes);
