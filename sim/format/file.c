@@ -1,9 +1,12 @@
 #include "sim/format/file.h"
 
+#include "sim/base/memory.h"
+
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <zlib.h>
 
 static const char *too_large(size_t most) {
@@ -55,7 +58,7 @@ static char *read_all(gzFile file, const char *path, size_t most, size_t *length
     return NULL;
 }
 
-char *file_read(const char *path, size_t most, size_t *length, const char **problem) {
+static char *read_decoded(const char *path, size_t most, size_t *length, const char **problem) {
     errno = 0;
     gzFile file = gzopen(path, "rb");
     if (file == NULL) {
@@ -75,6 +78,39 @@ char *file_read(const char *path, size_t most, size_t *length, const char **prob
         return decoded.bytes;
     }
     bytes[*length] = '\0';
+    return bytes;
+}
+
+/* A pipe gives its text only once, but a command reads its scenario again for each design and each change. */
+struct piped_text {
+    struct piped_text *next;
+    dev_t device;
+    ino_t inode;
+    size_t length;
+    char bytes[]; /* with their NUL */
+};
+static struct piped_text *piped_texts;
+
+char *file_read(const char *path, size_t most, size_t *length, const char **problem) {
+    enum { MOST_KEPT_BYTES = 16 << 20 }; /* longer texts are traces and histories, which are read once */
+    struct stat status;
+    if (stat(path, &status) != 0 || !S_ISFIFO(status.st_mode)) {
+        return read_decoded(path, most, length, problem);
+    }
+    for (const struct piped_text *it = piped_texts; it != NULL; it = it->next) {
+        if (it->device == status.st_dev && it->inode == status.st_ino) {
+            *length = it->length;
+            *problem = it->length > most ? too_large(most) : NULL;
+            return *problem == NULL ? memcpy(memory_new(it->length + 1, 1), it->bytes, it->length + 1) : NULL;
+        }
+    }
+    char *bytes = read_decoded(path, most, length, problem);
+    if (bytes != NULL && *length <= MOST_KEPT_BYTES) {
+        struct piped_text *kept = memory_new(sizeof *kept + *length + 1, 1);
+        *kept = (struct piped_text){piped_texts, status.st_dev, status.st_ino, *length};
+        memcpy(kept->bytes, bytes, *length + 1);
+        piped_texts = kept;
+    }
     return bytes;
 }
 

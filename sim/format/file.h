@@ -6,7 +6,7 @@
 
 /* The file's bytes, unpacked if they are gzip, and converted to UTF-8 if they are UTF-16 or have a byte order mark.
  * They are NUL-terminated; the caller frees them. On an error, returns NULL with the reason. It is also an error if the
- * file is larger than `most` (a whole number of MiB). */
+ * file is larger than `most` (a whole number of MiB). A short text from a pipe can be read again. */
 char *file_read(const char *path, size_t most, size_t *length, const char **problem);
 
 size_t file_stem_length(const char *path); /* without the ending ".json" or ".jsonc", if it has one */
