@@ -336,6 +336,7 @@ foreach part : [0, 1]
 endforeach
 test('account-laws-all', find_program('account/laws'), args: [spacelike, 'turn-2000'], protocol: 'tap', suite: 'full')
 test('account-cases', find_program('account/cases'), args: spacelike, protocol: 'tap', suite: 'quick')
+test('account-summary_cases', find_program('account/summary_cases'), args: spacelike, protocol: 'tap', suite: 'slow')
 test('account-simulated', find_program('account/simulated'), args: spacelike, protocol: 'tap', suite: 'quick')
 test('runs-misleading', find_program('runs/misleading'), args: spacelike, protocol: 'tap', suite: 'quick')
 test('runs-cut_off', find_program('runs/cut_off'), args: spacelike, protocol: 'tap', suite: 'quick')

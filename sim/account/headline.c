@@ -52,8 +52,8 @@ static struct phrase occasion_of_finding(const struct sentence_source *source, c
     const struct fault_periods periods = periods_find(run->scenario);
     const struct period_words words = periods_describe(run->scenario, &periods, finding->period - 1);
     const bool is_stop = finding->kind == FINDING_OUTAGE || finding->kind == FINDING_PAUSE;
-    const bool is_during = is_stop || strcmp(finding->when.text, words.span.text) == 0;
-    const bool is_named = strcmp(finding->when.text, words.during.text) == 0;
+    const bool is_during = is_stop || phrase_ends_with(finding->when.text, words.span.text);
+    const bool is_named = strstr(finding_words(finding).text, words.during.text) != NULL;
     return is_during && !is_named ? phrase_of(", %s", words.during.text) : (struct phrase){""};
 }
 
@@ -95,26 +95,78 @@ static struct sentence tell_few_failures(const struct sentence_source *source, c
     return it;
 }
 
+/* Requests that a short partition holds up cause no finding, but they were not served. False: there are none. */
+static bool tell_waits(const struct run_cells *cells, struct sentence *it) {
+    double count = 0;
+    for (uint32_t i = 0; i < cells->period_count; i++) {
+        const struct cell total = cells_total(&cells->periods[i]);
+        count += total.held > 0 ? total.unserved.waited : 0;
+    }
+    *it = (struct sentence){.lead = phrase_fill("{} {request waits|requests wait} until a partition heals",
+                                                phrase_count(count).text, count == 1, "")};
+    return count > 0;
+}
+
+/* The first finding may be about something else. */
+static void add_no_recovery(const struct findings *findings, const struct run_finding *told, struct sentence *it) {
+    if (findings_find(findings, FINDING_NO_RECOVERY) != NULL && (told == NULL || told->kind != FINDING_NO_RECOVERY)) {
+        it->rest = phrase_of("%s, and it does not recover", it->rest.text);
+    }
+}
+
+/* Names each further fault during which clients lack service. */
+static void add_other_faults(const struct run *run, const struct findings *findings, const struct run_finding *told,
+                             struct sentence *it) {
+    const struct fault_periods periods = periods_find(run->scenario);
+    uint32_t failing = 0; /* a bit for each period */
+    for (const struct run_finding *other = findings->items; other < findings->items + findings->count; other++) {
+        if (other->unserved != 0 || other->kind == FINDING_REQUESTS_FAIL) {
+            failing |= 1u << other->period;
+        }
+    }
+    failing &= ~(1u << NORMAL_PERIOD | 1u << told->period);
+    if (failing == 0) {
+        return;
+    }
+    const int more = __builtin_popcount(failing) - 1;
+    const struct period_words first = periods_describe(run->scenario, &periods, (uint32_t)__builtin_ctz(failing) - 1);
+    struct phrase rest = {""};
+    if (more == 1) {
+        rest = phrase_of(", and %s",
+                         periods_describe(run->scenario, &periods, (uint32_t)__builtin_ctz(failing & (failing - 1)) - 1)
+                             .during.text);
+    } else if (more > 1) {
+        rest = phrase_of(", and at %d other times", more);
+    }
+    it->cause = phrase_of("%s%sRequests also fail %s%s.", it->cause.text, it->cause.text[0] != '\0' ? " " : "",
+                          first.during.text, rest.text);
+}
+
 /* ---- The whole ---- */
 
 static struct sentence tell(const struct sentence_source *source, const struct run_account *account) {
     const struct run_finding *first = find_first(&account->findings);
     struct sentence it;
     if (sentence_of_broken_goal(source, &it)) {
-        if (it.is_about_failures && findings_find(&account->findings, FINDING_NO_RECOVERY) != NULL) {
-            it.rest = phrase_of("%s, and it does not recover", it.rest.text);
+        if (it.is_about_failures) {
+            add_no_recovery(&account->findings, NULL, &it);
         }
         return it;
     }
     if ((first == NULL || first->level == FINDING_NOTE) && sentence_of_effect(source, &it)) {
         return it;
     }
-    if (first != NULL || account->cells.overall.share > 0) {
-        it = first != NULL ? tell_finding(source, &account->cells, first) : tell_few_failures(source, &account->cells);
-        sentence_put_goals_first(source->run, &it);
-        return it;
+    if (first != NULL) {
+        it = tell_finding(source, &account->cells, first);
+        add_no_recovery(&account->findings, first, &it);
+        add_other_faults(source->run, &account->findings, first, &it);
+    } else if (account->cells.overall.share > 0) {
+        it = tell_few_failures(source, &account->cells);
+    } else if (!tell_waits(&account->cells, &it)) {
+        return sentence_of_success(source);
     }
-    return sentence_of_success(source);
+    sentence_put_goals_first(source->run, &it);
+    return it;
 }
 
 struct sentence headline_of(const struct run *run, const struct run_account *account, const struct course *course,
@@ -123,4 +175,10 @@ struct sentence headline_of(const struct run *run, const struct run_account *acc
     struct sentence it = tell(&source, account);
     it.lead = phrase_capital(it.lead.text, run->scenario);
     return it;
+}
+
+bool headline_is_finding(const struct sentence *headline, const struct findings *findings) {
+    const struct run_finding *first = find_first(findings);
+    return first != NULL && strcmp(phrase_capital(finding_words(first).text, NULL).text,
+                                   phrase_capital(headline->lead.text, NULL).text) == 0;
 }

@@ -9,5 +9,6 @@
 /* `run` and `notes` are as in struct sentence_source. */
 struct sentence headline_of(const struct run *run, const struct run_account *account, const struct course *course,
                             const struct sentence_notes *notes);
+bool headline_is_finding(const struct sentence *headline, const struct findings *findings); /* it begins with one */
 
 #endif

@@ -34,6 +34,7 @@ sources = [
   'service/stops.c',
   'service/stretches.c',
   'service/table.c',
+  'service/waits.c',
   'short_limits.c',
   'simulated.c',
   'twin.c',

@@ -21,12 +21,12 @@ bool twin_is_needed(const struct run *run) {
     return run->scenario->workload_count > 0 && periods_find(run->scenario).count > 0;
 }
 
-const char *twin_obstacle(const struct run *run) {
+const char *twin_obstacle(const struct run *run, bool can_matter) {
     if (scenario_has_programs(run->scenario)) {
         return "real programs take too long for a second run";
     }
-    if ((double)run->events > MOST_REPEATED_EVENTS) {
-        return "a run of over two million events is not repeated";
+    if ((double)run->events > MOST_REPEATED_EVENTS && !can_matter) {
+        return "a run of over two million events is repeated only if its verdict depends on that";
     }
     if (!range_can_spare(room_for_run())) {
         return "there is too little memory for a second run";
@@ -60,8 +60,8 @@ struct twin twin_repeat(const struct run *run, const struct choice_setting *sett
     return twin;
 }
 
-struct backlog_trouble twin_compare_backlogs(const struct twin *twin, struct backlogs *own) {
-    const struct backlog_growth growth = backlogs_find_growth(own, false);
+struct backlog_trouble twin_compare_backlogs(const struct twin *twin, const struct backlogs *own,
+                                             struct backlog_growth growth) {
     const bool grows = growth.words.text[0] != '\0';
     if (twin->growth.words.text[0] != '\0') {
         const double usual = backlogs_last_level(twin->backlogs, &twin->growth);

@@ -12,8 +12,9 @@ struct twin {
 };
 void twin_free(struct twin *twin);
 
-bool twin_is_needed(const struct run *run);       /* it has faults and clients, and has not stopped early */
-const char *twin_obstacle(const struct run *run); /* why a concluded run is not repeated; NULL: it can be */
+bool twin_is_needed(const struct run *run); /* it has faults and clients, and has not stopped early */
+/* Why a concluded run is not repeated; NULL: it can be. A large run is repeated only if its twin `can_matter`. */
+const char *twin_obstacle(const struct run *run, bool can_matter);
 
 /* These give the twin's requests to the table. The first runs the twin from the start. */
 struct twin twin_repeat(const struct run *run, const struct choice_setting *setting, struct table_measuring *table);
@@ -25,8 +26,9 @@ struct backlog_trouble {
     struct phrase words; /* which backlog grows, and how fast; "": none */
     bool is_in_run, is_in_twin;
 };
-/* `own` have watched the run. It has the twin's backlog if it has at least half of it. It has one of its own only if
- * that is clearly longer than in the twin. */
-struct backlog_trouble twin_compare_backlogs(const struct twin *twin, struct backlogs *own);
+/* `own` have watched the run, and found `growth`. It has the twin's backlog if it has at least half of it. It has one
+ * of its own only if that is clearly longer than in the twin. */
+struct backlog_trouble twin_compare_backlogs(const struct twin *twin, const struct backlogs *own,
+                                             struct backlog_growth growth);
 
 #endif

@@ -168,7 +168,8 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
          .sentence = "{value} of {subject} {when}",
          .meaning = "During a fault or a phase, more than 5% of the reads, of the writes, or of the requests of a "
                     "region fail. "
-                    "That is besides those that fail in an outage, in a region without service, or without the fault.",
+                    "That is besides those that fail in an outage, in a region without service, or without the fault. "
+                    "The finding counts the requests, and says when the first and the last of them began.",
          .advice = "Give clients a deadline that outlasts a failover, let them retry on another node, or keep more "
                    "replicas of each key."},
     [FINDING_REQUESTS_HANG] = {.name = "requests-hang",
@@ -188,7 +189,7 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
          .expected_by = FAILING " queue backlog lag latency",
          .rules_out = true,
          .level = FINDING_WARNING,
-         .meaning = "Work arrives faster than the system finishes it, until the run ends. "
+         .meaning = "Work arrives faster than the system finishes it, until the run or its load ends. "
                     "Latencies then depend on the length of the run. The finding names a fault "
                     "if only that causes it. If the faults remove the backlog, it is a note.",
          .advice = "Lower the load, add what is full, or let `spacelike why --settings` look for a setting that saves "
@@ -293,6 +294,13 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
                            .advice =
                                "To run the check although it is slow, add it to \"expect\". Or use fewer operations.",
                            .is_alarm = true},
+    [FINDING_NO_NORMAL] =
+        {.name = "normal-unknown",
+         .level = FINDING_WARNING,
+         .sentence = "whether it works without a fault could not be judged",
+         .meaning = "The run could not be repeated without its faults, and no request ended before the first fault. So "
+                    "nothing shows whether the faults are to blame for its failures and latencies.",
+         .advice = "Let the first fault begin later, or add `--set 'faults=[]'`."},
     [FINDING_FAILURE_GONE] = {.name = "failure-gone",
                               .level = FINDING_WARNING,
                               .sentence = "it failed when it was saved, but this run does not",
@@ -412,6 +420,12 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
                             .meaning = "Requests that are still waiting at the end are not counted, so the results for "
                                        "this fault look better than they are.",
                             .advice = "Increase the \"duration\" of the scenario."},
+    [FINDING_FEW_REQUESTS] = {.name = "few-requests",
+                              .level = FINDING_NOTE,
+                              .sentence = "too few requests to tell whether clients in {subject} are served {when}",
+                              .meaning = "Some regions are not served, and the others sent no such request at that "
+                                         "time. So the run does not show whether that is an outage of all regions.",
+                              .advice = "Raise the rate of the workload, or let the fault last longer."},
     [FINDING_NO_TWIN] =
         {.name = "no-twin",
          .level = FINDING_NOTE,

@@ -164,7 +164,7 @@ void diff_runs(const struct scenario *a, const struct scenario *b, struct diff *
         diff->verdicts[i] = sides[i].run->verdict;
         free(sides[i].window);
     }
-    moved_metrics_find(diff->runs[0], diff->runs[1], &diff->moved);
+    moved_metrics_find(diff->runs[0], diff->runs[1], NULL, &diff->moved);
 }
 
 void diff_free(struct diff *diff) {

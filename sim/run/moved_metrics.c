@@ -69,11 +69,15 @@ static bool is_repeated(const struct measures *measures, const struct moved_metr
            metric->has[0] && value == metric->values[0];
 }
 
-void moved_metrics_find(const struct run *a, const struct run *b, struct moved_metrics *moved) {
+void moved_metrics_find(const struct run *a, const struct run *b, bool (*is_told)(const struct run *, const char *),
+                        struct moved_metrics *moved) {
     const struct measures *first = a->measures, *second = b->measures;
     *moved = (struct moved_metrics){.count = 0};
     for (uint32_t i = 0; i < measures_metric_count(first); i++) {
         struct moved_metric metric = {.name = measures_metric_name(first, i)};
+        if (is_told != NULL && is_told(a, metric.name)) {
+            continue;
+        }
         metric.has[0] = measures_value(first, metric.name, measures_find_window(first, "all"), &metric.values[0]);
         metric.has[1] = measures_value(second, metric.name, measures_find_window(second, "all"), &metric.values[1]);
         if ((metric.has[0] || metric.has[1]) && movement(&metric) >= 0.01 && !is_repeated(first, &metric)) {

@@ -20,8 +20,10 @@ struct moved_metrics {
 };
 
 /* Finds the whole-run metrics that differ by at least 1%. Metrics with an expectation in the first scenario come first,
- * then client metrics, system metrics, and the rest. Within each group, the largest changes come first. */
-void moved_metrics_find(const struct run *a, const struct run *b, struct moved_metrics *moved);
+ * then client metrics, system metrics, and the rest. Within each group, the largest changes come first.
+ * It leaves out the metrics for which `is_told` is true; that may be NULL. */
+void moved_metrics_find(const struct run *a, const struct run *b, bool (*is_told)(const struct run *, const char *),
+                        struct moved_metrics *moved);
 
 /* Whether the second value is "better" or "worse"; "" if neither applies. */
 const char *moved_metric_direction(const struct moved_metric *metric);

@@ -7,6 +7,8 @@ import bisect
 import math
 from collections import defaultdict
 from dataclasses import dataclass, field
+from itertools import takewhile
+from statistics import median_low
 
 OUTAGE = 3
 
@@ -16,6 +18,7 @@ class Stop:
     before: float  # the successes around it
     after: float
     requests: list = field(default_factory=list)
+    left_out: set = field(default_factory=set)
 
     @property
     def start(self):
@@ -76,34 +79,56 @@ def find_dues(requests, twin):
             it.due, it.is_like_twin = pair.end, (it.ok or it.is_open) and it.end <= pair.end
         else:
             it.due, it.is_like_twin = math.inf, not pair.is_open or it.ok or it.is_open
-        it.overdue, it.has_waited, it.left_out = min(it.due, it.end), False, set()
+        it.overdue, it.has_waited, it.is_held, it.left_out = min(it.due, it.end), False, False, set()
 
 
-def leave_out_unserved(cells, stops, start, end):
+def lasting_of(stops, start, end):
     half = (end - start) / 2
-    lasting = {cell: it for cell in cells for it in stops[cell] if it.before <= start + half and it.after >= end and it.start < end
-               and it.end >= start and (it.failures or it.length() >= OUTAGE or it.end - it.start >= half)}
+    return {cell: it for cell, own in stops.items() for it in own if it.before <= start + half and it.after >= end and it.start < end
+            and it.end >= start and (it.failures or it.length() >= OUTAGE or it.end - it.start >= half)}
+
+
+def leave_out_unserved(cells, stops, start, end, following):
+    lasting = lasting_of(stops, start, end)
     served = [cell for cell, own in cells.items() if cell not in lasting and any(it.ok and it.start >= start and it.end < end for it in own)]
     for (region, is_read), stop in lasting.items():
-        for it in stop.in_flight(cells[region, is_read]):
-            it.left_out |= {kind for kind in (is_read, None) if any(kind in (None, other[1]) for other in served)}
+        others = {(it, is_read) for it, _ in served} & cells.keys()
+        is_alone = others & set(served) or (others and not others & lasting.keys())
+        stop.left_out |= ({None} if served else set()) | ({is_read} if is_alone else set())
+        own, ended = cells[region, is_read], stop.end
+        recovering = takewhile(lambda it: is_overdue(it) and it.end <= following, (it for it in own if it.start >= ended))
+        for it in (*stop.in_flight(own), *recovering):
+            it.left_out |= stop.left_out
 
 
-def mark(requests, twin, faults):
-    """Sets `is_like_twin` and `has_waited`. Returns the stops of all regions, by `is_read`; None has both kinds."""
+def hold(cells, stops, start, end, timeout):
+    """Marks the requests that wait for this partition to heal."""
+    lasting = lasting_of(stops, start, end)
+    for cell, own in cells.items():
+        usual = median_low([it.end - it.start for it in own if it.ok and it.start >= (start + end) / 2 and it.end < end] or [0])
+        for it in own:
+            if it.start < end <= it.end and (it.ok or it.is_open) and not it.has_waited:
+                it.has_waited = it.is_held = cell in lasting or (is_overdue(it) and it.end - it.start > max(timeout, 1.2 * usual))
+
+
+def mark(requests, twin, faults, cuts, timeout):
+    """Sets `is_like_twin`, `has_waited` and `is_held`. Returns the stops of all regions, by `is_read`; None has both kinds.
+    Those of a cell are there by (region, is_read)."""
     find_dues(requests, twin)
     cells = by_cell(requests)
     stops = {cell: stops_of(own) for cell, own in cells.items()}
-    for start, end in faults:
-        leave_out_unserved(cells, stops, start, end)
+    for (start, end), (following, _) in zip(faults, [*faults[1:], (math.inf, 0)]):
+        leave_out_unserved(cells, stops, start, end, following)
     outages = {kind: stops_of([it for it in requests if kind in (None, it.is_read)], lambda it, kind=kind: kind not in it.left_out)
                for kind in (True, False, None)}
     groups = [(cells[cell], own) for cell, own in stops.items()]
     groups += [([it for it in requests if kind in (None, it.is_read)], own) for kind, own in outages.items()]
     for members, own in groups:
         for it in (it for stop in own if stop.length() >= OUTAGE for it in stop.in_flight(members)):
-            it.has_waited = it.ok or it.is_open
-    return outages
+            it.has_waited = it.is_open or (it.ok and any(it.start < end and it.end > start for start, end in faults))
+    for start, end in cuts:
+        hold(cells, stops, start, end, timeout)
+    return outages | stops
 
 
 def longest(stops, start, end, run_end):

@@ -54,11 +54,15 @@ static void change_all(struct run_requests *requests, struct interval time, sim_
     change(requests, THERE, time, end, fails);
 }
 
-static void measure(sim_time from, sim_time until) {
+static void measure_fault(sim_time from, sim_time until, bool is_cut) {
     struct interval stretch = {from * MS, until * MS};
-    const struct fault_comparison comparison = {&own, &twin, true, 0, 10000 * MS};
+    const struct fault_comparison comparison = {&own, &twin, true, 0, 10000 * MS, {.items = &stretch, .count = is_cut}};
     normal_measure(&twin, &(struct fault_periods){.end = END * MS}, (struct interval){0, END * MS}, periods);
     faults_measure(&comparison, &(struct fault_times){&stretch, 1, END * MS}, 1, periods);
+}
+
+static void measure(sim_time from, sim_time until) {
+    measure_fault(from, until, false);
 }
 
 static void expect_seconds(double found, double expected) {
@@ -91,31 +95,65 @@ START_TEST(a_stop_begins_when_a_request_is_due) {
 }
 END_TEST
 
-/* 10 writes begin in the fault, and 30 after it. All 40 wait for 9 s. */
+/* 10 writes begin in the fault, and 30 after it. All 40 end at 9 s, but the 30 were served. */
 START_TEST(a_stop_is_measured_to_its_end_and_a_long_one_makes_requests_wait) {
     begin(STEP);
     change_all(&own, (struct interval){5000, 9000}, 9000, false);
     measure(5000, 6000);
     const struct cell *cell = &fault->cells[THERE][ACCESS_WRITE];
     expect_seconds(fault->stop.length_s, 3.99);
-    ck_assert_double_eq(cell->asked, 40);
-    ck_assert_double_eq(cell->waited, 40);
-    ck_assert_double_eq(cell->in_outage, 40);
+    ck_assert_double_eq(cell->asked, 10);
+    ck_assert_double_eq(cell->waited, 10);
+    ck_assert_double_eq(cell->in_outage, 10);
     ck_assert(isnan(cell->median_s));
     expect_seconds(fault->recovery_s, 2.9);
 }
 END_TEST
 
-/* The other region fails over in 1 s. Without the exception, the stop would be the whole fault. The write of 10 s ends
- * the long stop of the first region, so it is in flight during it. */
+/* The other region fails over in 1 s. Without the exception, the stop would be the whole fault. The write of 10 s
+ * begins after the fault, so it is served. */
 START_TEST(a_region_that_is_cut_off_does_not_hide_the_failover) {
     begin(STEP);
     change(&own, THERE, (struct interval){5000, 10000}, -500, true);
     change(&own, HERE, (struct interval){5000, 6000}, 6000, false);
     measure(5000, 10000);
     ck_assert(fault->cells[THERE][ACCESS_WRITE].is_cut_off);
-    ck_assert_double_eq(fault->cells[THERE][ACCESS_WRITE].failed, 51);
+    ck_assert_double_eq(fault->cells[THERE][ACCESS_WRITE].failed, 50);
     expect_seconds(fault->stop.length_s, 0.99);
+}
+END_TEST
+
+/* The write of 9.9 s succeeds only at 10.7 s. So it is overdue in the gaps between the successes after the fault. */
+START_TEST(the_last_retries_of_a_region_that_is_cut_off_are_no_stop) {
+    begin(STEP);
+    change(&own, THERE, (struct interval){5000, 9900}, -500, true);
+    change(&own, THERE, (struct interval){9900, 10000}, 10700, false);
+    change(&own, THERE, (struct interval){10100, 10300}, -150, false);
+    measure(5000, 10000);
+    ck_assert_double_eq(fault->stop.length_s, 0);
+}
+END_TEST
+
+START_TEST(a_short_partition_does_not_serve_what_it_holds_up) {
+    begin(STEP);
+    change(&own, THERE, (struct interval){5000, 7200}, 7200, false);
+    measure_fault(5000, 7000, true);
+    const struct cell *cell = &fault->cells[THERE][ACCESS_WRITE];
+    ck_assert_double_eq(cell->asked, 20);
+    ck_assert_double_eq(cell->held, 20);
+    ck_assert_int_eq(cell->unserved.first, 5000 * MS);
+    ck_assert_int_eq(cell->unserved.last, 6900 * MS);
+}
+END_TEST
+
+START_TEST(a_detour_is_no_wait_for_the_heal) {
+    begin(STEP);
+    change(&own, THERE, (struct interval){5000, 10000}, -750, false);
+    for (uint32_t i = 50; i < 100; i++) {
+        own.of[THERE][ACCESS_WRITE].items[i].has_timed_out = true;
+    }
+    measure_fault(5000, 10000, true);
+    ck_assert_double_eq(cells_total(fault).failed, 0);
 }
 END_TEST
 
@@ -195,7 +233,7 @@ START_TEST(a_request_in_flight_at_the_next_fault_belongs_to_that_one) {
     change(&own, HERE, (struct interval){10000, 11800}, -50, false);
     change(&own, HERE, (struct interval){11800, 12000}, -300, true);
     normal_measure(&twin, &(struct fault_periods){.end = END * MS}, (struct interval){0, END * MS}, periods);
-    faults_measure(&(struct fault_comparison){&own, &twin, true, 0, 10000 * MS}, times, 2, periods);
+    faults_measure(&(struct fault_comparison){&own, &twin, true, 0, 10000 * MS, {0}}, times, 2, periods);
     ck_assert(isinf(periods[1].recovery_s));
     ck_assert_double_eq(periods[1].cells[HERE][ACCESS_WRITE].failed, 0);
     ck_assert_double_eq(periods[2].cells[HERE][ACCESS_WRITE].failed, 2);
@@ -224,6 +262,9 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_stop_begins_when_a_request_is_due);
     tcase_add_test(tests, a_stop_is_measured_to_its_end_and_a_long_one_makes_requests_wait);
     tcase_add_test(tests, a_region_that_is_cut_off_does_not_hide_the_failover);
+    tcase_add_test(tests, the_last_retries_of_a_region_that_is_cut_off_are_no_stop);
+    tcase_add_test(tests, a_short_partition_does_not_serve_what_it_holds_up);
+    tcase_add_test(tests, a_detour_is_no_wait_for_the_heal);
     tcase_add_test(tests, a_region_that_comes_back_has_its_stop);
     tcase_add_test(tests, a_stop_without_an_end_is_open);
     tcase_add_test(tests, idle_time_is_no_stop);

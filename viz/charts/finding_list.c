@@ -71,8 +71,10 @@ static double draw_group(struct canvas *canvas, struct rect area, const struct l
     const uint32_t lines = canvas_paragraph_lines(canvas, area.width - indent, TYPE_BODY, sentence.bytes);
     const double height = above + lines * LINE, y = area.y + LINE / 2.0;
     if (height <= area.height && !list->only_measures) {
-        canvas_text_within(canvas, area.x, y, area.width, ANCHOR_START, TYPE_STRONG, finding_ink(group->finding.level),
-                           name_of(&group->finding).text);
+        if (above > 0 || group == list->groups->items || !finding_shares_entry(&group[-1].finding, &group->finding)) {
+            canvas_text_within(canvas, area.x, y, area.width, ANCHOR_START, TYPE_STRONG,
+                               finding_ink(group->finding.level), name_of(&group->finding).text);
+        }
         if (has_column && members.text[0] != '\0') {
             canvas_text(canvas, area.x + columns.name, y, ANCHOR_START, TYPE_STRONG, INK_TEXT, members.text);
         }
@@ -85,8 +87,12 @@ static double draw_group(struct canvas *canvas, struct rect area, const struct l
 
 static void name_rest(struct canvas *canvas, struct rect area, const struct finding_group *rest, uint32_t count,
                       bool is_all) {
-    const struct phrase words =
-        phrase_of(is_all ? "%u finding%s" : "and %u more finding%s", count, count == 1 ? "" : "s");
+    struct phrase words = phrase_of(is_all ? "%u finding%s" : "and %u more finding%s", count, count == 1 ? "" : "s");
+    for (uint32_t i = 0; i < count; i++) {
+        if (i == 0 || rest[i].finding.kind != rest[i - 1].finding.kind) {
+            words = phrase_of("%s%s %s", words.text, i == 0 ? ":" : ",", finding_kinds[rest[i].finding.kind].name);
+        }
+    }
     canvas_text_within(canvas, area.x, area.y + LINE / 2.0, area.width, ANCHOR_START, TYPE_BODY,
                        finding_ink(rest->finding.level), words.text);
 }

@@ -14,8 +14,8 @@ struct listed_findings {
     bool skips_violations;    /* a counterexample tells of them */
 };
 
-/* Returns the height that it takes. It counts the findings whose sentences do not fit into the area, whose height may
- * be infinite. */
+/* Returns the height that it takes. It counts and names the findings whose sentences do not fit into the area, whose
+ * height may be infinite. */
 double finding_list_draw(struct canvas *canvas, struct rect area, struct listed_findings list);
 
 struct phrase finding_list_names(const struct findings *findings); /* "region-down, outage"; without the notes */

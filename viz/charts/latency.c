@@ -118,10 +118,7 @@ static void mark_quantile(const struct chart *chart, const struct latencies *lat
     }
 }
 
-/*
- * The legend goes on the right, where the curves leave room: at the bottom for a distribution, at the top for a tail.
- */
-static void add_key(const struct chart *chart, const struct latencies groups[CURVES], bool is_tail) {
+static void add_key(const struct chart *chart, const struct latencies groups[CURVES], enum key_place place) {
     struct end_label entries[CURVES];
     uint32_t count = 0;
     for (int g = 0; g < CURVES; g++) {
@@ -138,7 +135,17 @@ static void add_key(const struct chart *chart, const struct latencies groups[CUR
                 format_value(p99, sizeof p99, UNIT_SECONDS, quantile_at(latencies->values, latencies->count, 0.99)));
         }
     }
-    chart_key(chart, entries, count, is_tail ? KEY_TOP_RIGHT : KEY_BOTTOM_RIGHT);
+    chart_key(chart, entries, count, place);
+}
+
+/* Curves can be anywhere in the plot, so the legend stands below it. 0: the area is too low for that. */
+static double key_height(const struct latencies groups[CURVES], struct rect area) {
+    enum { LINE = 18, MARGIN = 6, LEAST_CHART = 220 };
+    double height = MARGIN;
+    for (int g = 0; g < CURVES; g++) {
+        height += groups[g].count > 0 ? LINE : 0;
+    }
+    return area.height - height >= LEAST_CHART ? height : 0;
 }
 
 static void hover_quantiles(const struct chart *chart, const struct latencies groups[CURVES]) {
@@ -195,6 +202,8 @@ static void draw_distribution(struct canvas *canvas, struct rect area, const str
                                 fmin(1.0 / (double)most, 0.1), 1)
                      : axis_exact(UNIT_SHARE, "share of operations that took at most this time", 0, 1),
     };
+    const double below = key_height(groups, area);
+    area.height -= below;
     struct chart chart = chart_begin(canvas, area, &frame);
     for (int g = 0; g < CURVES; g++) {
         enum ink ink = groups[g].ink;
@@ -204,7 +213,12 @@ static void draw_distribution(struct canvas *canvas, struct rect area, const str
             mark_quantile(&chart, &groups[g], ink, 0.99, is_tail ? 0.01 : 0.99);
         }
     }
-    add_key(&chart, groups, is_tail);
+    if (below > 0) {
+        add_key(&(struct chart){.canvas = canvas, .plot = {area.x, area.y + area.height, area.width, below}}, groups,
+                KEY_TOP_LEFT);
+    } else {
+        add_key(&chart, groups, is_tail ? KEY_TOP_RIGHT : KEY_BOTTOM_RIGHT);
+    }
     hover_quantiles(&chart, groups);
     free_latencies(groups);
 }

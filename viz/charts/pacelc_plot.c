@@ -7,6 +7,7 @@
 #include "viz/charts/finding_list.h"
 
 #include <math.h>
+#include <stdlib.h>
 
 enum {
     GAP = 14,
@@ -167,6 +168,18 @@ static const char *harm_words(const struct choice *choice, const struct row_peri
     return reads ? "reads only" : "writes only";
 }
 
+/* The mark stands at the worst region, so the note says what all regions get. */
+static struct phrase fault_note(const struct choice *choice, const struct row_period *period) {
+    const char *harm = harm_words(choice, period), *joint = harm[0] != '\0' ? "; " : "";
+    if (choice->setting.region_count < 2 || !(period->worst_region_failed > MANY_FAILURES) || isnan(period->failed)) {
+        return phrase_of("%s", harm);
+    }
+    if (period->failed >= 1) {
+        return phrase_of("%s%sserves nobody", harm, joint);
+    }
+    return phrase_of("%s%sserves %s overall", harm, joint, phrase_share(1 - period->failed).text);
+}
+
 static uint64_t draw_in_fault(struct canvas *canvas, struct rect area, struct design_marks *marks, uint32_t period) {
     const struct choice *choice = marks->choice;
     const struct period_words *words = &choice->periods[period];
@@ -188,7 +201,7 @@ static uint64_t draw_in_fault(struct canvas *canvas, struct rect area, struct de
                       (struct pen){.ink = INK_VERMILION, .width = 1.5, .alpha = 1, .dash = 3});
     }
     for (uint32_t i = 0; i < choice->row_count; i++) {
-        marks->notes[i] = phrase_of("%s", harm_words(choice, &choice->rows[i].periods[period]));
+        marks->notes[i] = fault_note(choice, &choice->rows[i].periods[period]);
     }
     const uint64_t numbered = design_marks_draw(&chart, marks);
     if (has_cap) {
@@ -200,8 +213,42 @@ static uint64_t draw_in_fault(struct canvas *canvas, struct rect area, struct de
 
 /* ---- The frame ---- */
 
-static double draw_findings(struct canvas *canvas, struct rect area, const struct choice *choice, bool only_measures) {
+/* Whether the marks of the fault's panel, with their notes, say what the finding does. */
+static bool is_shown_by_marks(const struct choice *choice, const struct finding_group *group) {
+    const struct pacelc_spots spots = pacelc_spots_of(choice);
+    const enum finding_kind kind = group->finding.kind;
+    const bool is_of_share = kind == FINDING_REGION_DOWN || kind == FINDING_READS_DOWN || kind == FINDING_WRITES_DOWN ||
+                             kind == FINDING_REQUESTS_FAIL;
+    for (uint32_t i = 0; i < group->count; i++) {
+        const struct row_period *it = &choice->rows[group->members[i]].periods[spots.period];
+        const bool has_note = kind == FINDING_CONFLICTING_WRITES && it->split_keys > 0 && !(it->lost_writes > 0);
+        const bool has_place = is_of_share && group->finding.period == spots.period;
+        if (isnan(spots.in_fault[group->members[i]].x) || !(has_note || has_place)) {
+            return false;
+        }
+    }
+    return group->finding.level == FINDING_WARNING;
+}
+
+static void drop_shown(const struct choice *choice, struct finding_groups *groups) {
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < groups->count; i++) {
+        if (is_shown_by_marks(choice, &groups->items[i])) {
+            free(groups->items[i].members);
+        } else {
+            groups->items[kept++] = groups->items[i];
+        }
+    }
+    groups->count = kept;
+}
+
+/* `has_notes`: the plot has a panel for a fault, whose marks have names and notes. */
+static double draw_findings(struct canvas *canvas, struct rect area, const struct choice *choice, bool has_notes,
+                            bool only_measures) {
     struct finding_groups groups = choice_group_findings(choice);
+    if (has_notes) {
+        drop_shown(choice, &groups);
+    }
     const char *names[DESIGNS_MOST];
     for (uint32_t i = 0; i < choice->row_count; i++) {
         names[i] = choice->rows[i].name.text;
@@ -273,11 +320,12 @@ static struct frame draw_frame(struct canvas *canvas, struct rect area, const st
     const double legend = fmin(key, area.height / 3);
     const double spare = area.height - legend - panels_height(area.width, panels) - 2 * GAP;
     struct rect list = {area.x, 0, area.width, fmax(spare, area.height / 6)};
-    const double findings = is_alone ? draw_findings(canvas, list, choice, true) : 0;
+    const bool has_notes = panels > 1 && frame.has_names;
+    const double findings = is_alone ? draw_findings(canvas, list, choice, has_notes, true) : 0;
     if (findings > 0) {
         area.height -= findings + GAP;
         list.y = area.y + area.height + GAP;
-        draw_findings(canvas, list, choice, false);
+        draw_findings(canvas, list, choice, has_notes, false);
     }
     area.height -= legend + GAP / 2.0;
     frame.legend = (struct rect){area.x, area.y + area.height + GAP / 2.0, area.width, legend};
@@ -290,7 +338,8 @@ double pacelc_plot_height(struct canvas *ruler, const struct choice *choice, dou
     const struct rect area = {0, 0, width, panels_height(width, panels)};
     const double head = width < LEAST_SIDE_BY_SIDE ? 100 : 60;
     const uint64_t numbered = rows_in_key(choice, names_fit(ruler, choice, area, panels));
-    return ceil(head + area.height + draw_findings(ruler, (struct rect){0, 0, width, INFINITY}, choice, true) +
+    return ceil(head + area.height +
+                draw_findings(ruler, (struct rect){0, 0, width, INFINITY}, choice, panels > 1 && numbered == 0, true) +
                 draw_legend(ruler, (struct rect){.width = width}, choice, numbered) + 2 * GAP);
 }
 

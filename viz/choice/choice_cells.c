@@ -173,7 +173,9 @@ static void draw_grid(const struct cell_layout *layout, const struct row_period 
 /* ---- The other figures ---- */
 
 static struct phrase pause_words(const struct choice_row *row, uint32_t period) {
-    return row->periods[period].stop_s > 0 ? phrase_of("stop %s", choice_stop(row, period).text) : (struct phrase){""};
+    const struct row_period *it = &row->periods[period];
+    return it->stop_s > 0 || choice_worst_stop(it).text[0] != '\0' ? phrase_of("stop %s", choice_stop(row, period).text)
+                                                                   : (struct phrase){""};
 }
 
 static void draw_sides(const struct cell_layout *layout, const struct choice_row *row, uint32_t period,
@@ -199,16 +201,20 @@ static void draw_sides(const struct cell_layout *layout, const struct choice_row
     if (period == NORMAL_PERIOD) {
         return;
     }
-    const struct phrase recovery = choice_recovery(choice, row, period);
+    const struct phrase recovery = choice_recovery(choice, row, period), worst = choice_worst_stop(it);
     const bool lasts = isinf(it->recovery_s), has_pause = pause.text[0] != '\0';
     const enum type_style style = lasts ? TYPE_SMALL_STRONG : TYPE_BODY;
     const uint32_t lines = canvas_paragraph_lines(canvas, RECOVERY_WIDTH, style, recovery.text);
-    const double y = middle - (lines - 1) * SMALL_LINE / 2.0 - (has_pause ? 8 : 0);
+    const double y = middle - (lines - 1) * SMALL_LINE / 2.0 - (has_pause ? 8 : 0) - (worst.text[0] != '\0' ? 7 : 0);
     x += STALE_WIDTH;
     canvas_paragraph(canvas, x, y, RECOVERY_WIDTH, SMALL_LINE, lines, style, lasts ? INK_VERMILION : INK_TEXT,
                      recovery.text);
     if (has_pause) {
-        canvas_text(canvas, x, y + lines * SMALL_LINE + 3, ANCHOR_START, TYPE_AXIS, INK_VERMILION, pause.text);
+        canvas_text(canvas, x, y + lines * SMALL_LINE + 3, ANCHOR_START, TYPE_AXIS,
+                    choice_has_stop(it) ? INK_VERMILION : INK_FAINT, pause.text);
+    }
+    if (worst.text[0] != '\0') {
+        canvas_text(canvas, x, y + (lines + 1) * SMALL_LINE + 3, ANCHOR_START, TYPE_AXIS, INK_VERMILION, worst.text);
     }
 }
 
@@ -228,8 +234,9 @@ static struct phrase sides_words(const struct choice *choice, const struct choic
     if (period == NORMAL_PERIOD) {
         return words;
     }
-    return phrase_of("%s%s%s · normal again: %s", words.text, pause.text[0] != '\0' ? " · " : "", pause.text,
-                     choice_recovery(choice, row, period).text);
+    const struct phrase worst = choice_worst_stop(&row->periods[period]);
+    return phrase_of("%s%s%s%s%s · normal again: %s", words.text, pause.text[0] != '\0' ? " · " : "", pause.text,
+                     worst.text[0] != '\0' ? ", " : "", worst.text, choice_recovery(choice, row, period).text);
 }
 
 /* ---- The whole ---- */

@@ -210,12 +210,13 @@ static double draw_row(const struct layout *it, uint32_t index, uint32_t first, 
 /* "Best" has a line for each question, below the cells of its period. Returns its bottom. */
 static double draw_best(const struct layout *it, uint32_t index, double top) {
     const uint32_t period = it->shown[index];
+    enum { ROOM_FOR_NAMES = 48 };
     struct rect area = inside(block_of(it, index, top + PADDING - 2));
     area.y += paragraph(it, area, TYPE_STRONG, INK_TEXT,
                         best_is_unknown(it->choice, period) ? "Best: the run ends too soon to tell" : "Best");
     for (enum best_question question = 0; question < BEST_QUESTIONS; question++) {
         const struct phrase label = best_label(it->choice, question);
-        const struct phrase numbers = best_answer(it->choice, question, period);
+        const struct phrase numbers = best_answer(it->choice, question, period, ROOM_FOR_NAMES);
         if (label.text[0] != '\0' && !best_is_unknown(it->choice, period)) {
             area.y += paragraph(it, area, TYPE_BODY, INK_TEXT, phrase_of("%s: %s", label.text, numbers.text).text);
         }

@@ -18,7 +18,7 @@ static void draw_bar(struct canvas *canvas, struct rect area, const struct pictu
     const struct facts *facts = data->facts;
     enum ink ink;
     double middle = area.y + area.height / 2, right = area.x + area.width;
-    const uint32_t warnings = facts->findings != NULL ? findings_count(facts->findings, FINDING_WARNING) : 0;
+    const uint32_t warnings = facts->findings != NULL ? findings_count_warnings(facts->findings) : 0;
     const struct phrase verdict = phrase_of("%s%s", fact_verdict(facts, &ink), findings_warning_words(warnings).text);
     struct rect drawn = canvas_text(canvas, right, middle, ANCHOR_END, TYPE_STRONG, ink, verdict.text);
     canvas_circle(canvas, drawn.x - 11, middle, 5, pen_fill(ink, 1));

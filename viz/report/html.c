@@ -1,5 +1,5 @@
-/* The sections of a run's report: the verdict, the findings, the events, the violations with their causes, and the
- * cost. */
+/* The sections of a run's report. It begins as the terminal does: the verdict or the violation, and the table. One
+ * picture and the findings follow. Further charts are folded away. */
 #include "viz/report/html.h"
 
 #include "sim/account/headline.h"
@@ -25,6 +25,7 @@
 
 #include <math.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 enum { MOST_UNFOLDED_FAULTS = 10 };
@@ -35,6 +36,7 @@ struct report {
     const struct run *run;
     const struct facts *facts;
     struct text *out;
+    bool has_picture; /* the page has its one picture, so further ones are folded away */
 };
 
 /* ---- Head ---- */
@@ -58,7 +60,7 @@ static const struct run_check *next_violation(const struct run *run, const struc
 static void add_head(const struct report *report, const char *body) {
     static const struct page_link sections[] = {
         {"findings", "Findings"},  {"timeline", "Over time"}, {"first-error", "The evidence"},
-        {"design", "The design"},  {"plots", "Clients"},      {"machines", "Nodes"},
+        {"design", "The design"},  {"plots", "Latency"},      {"machines", "Nodes"},
         {"checks", "Checks"},      {"metrics", "Metrics"},    {"parameters", "Parameters"},
         {"origin", "Run it again"}};
     const struct run *run = report->run;
@@ -66,7 +68,7 @@ static void add_head(const struct report *report, const char *body) {
     char events[AXIS_LABEL_BYTES], simulated[AXIS_LABEL_BYTES];
     text_add(report->out, "<header class=\"of-run\">\n");
     page_head(report->out, scenario->title, scenario->question, NULL);
-    const uint32_t warnings = findings_count(&report->source->account->findings, FINDING_WARNING);
+    const uint32_t warnings = findings_count_warnings(&report->source->account->findings);
     struct text words = {0};
     const char *answer = answer_beside_violation(run, &words), *as_expected = fact_verdict_note(report->facts);
     if (answer != NULL) {
@@ -103,9 +105,25 @@ static void add_story(const struct report *report, const char *id) {
 
 /* ---- Plots ---- */
 
+static void begin_charts(const struct report *report, const char *id, const char *heading) {
+    if (report->has_picture) {
+        page_fold(report->out, id, heading);
+    } else {
+        page_section(report->out, id, heading);
+    }
+}
+
+static void end_charts(const struct report *report) {
+    if (report->has_picture) {
+        page_fold_end(report->out);
+    } else {
+        page_section_end(report->out);
+    }
+}
+
 static void add_timeline(const struct report *report, const char *id) {
     double height = fmax(timeline_height(report->facts) * 1.25, 120);
-    page_section(report->out, id, "Over time");
+    begin_charts(report, id, "Over time");
     const sim_time start = chart_start(report->facts);
     struct facts *excerpt = start > 0 ? excerpt_of(report->facts, start, report->facts->duration) : NULL;
     figure_timeline(report->out, excerpt != NULL ? excerpt : report->facts, height);
@@ -113,15 +131,15 @@ static void add_timeline(const struct report *report, const char *id) {
     if (id != NULL) { /* a page with many runs has no room for their logs */
         html_log_whole(report->facts->log, report->out);
     }
-    page_section_end(report->out);
+    end_charts(report);
 }
 
 /* Adds a section for these figures unless there are none, and frees them. */
 static void add_figures(const struct report *report, const char *id, const char *heading, struct text *figures) {
     if (figures->bytes != NULL && strstr(figures->bytes, "<figure") != NULL) {
-        page_section(report->out, id, heading);
+        begin_charts(report, id, heading);
         text_add_bytes(report->out, figures->bytes, figures->length);
-        page_section_end(report->out);
+        end_charts(report);
     }
     text_free(figures);
 }
@@ -129,8 +147,8 @@ static void add_figures(const struct report *report, const char *id, const char 
 static void add_plots(const struct report *report) {
     struct text figures = {0}, *out = &figures;
     text_add(out, "<div class=\"pair\">\n");
-    figure_of_run(out, report->facts, latency_draw, PAGE_HALF, 360, "distribution of latency");
-    figure_of_run(out, report->facts, tail_draw, PAGE_HALF, 360, "tail of latency");
+    figure_of_run(out, report->facts, latency_draw, PAGE_HALF, 420, "distribution of latency");
+    figure_of_run(out, report->facts, tail_draw, PAGE_HALF, 420, "tail of latency");
     text_add(out, "</div>\n");
     figure_of_run(out, report->facts, availability_draw, PAGE_WIDTH, 260, "availability");
     figure_of_run(out, report->facts, staleness_draw, PAGE_WIDTH, 300, "staleness");
@@ -144,7 +162,10 @@ static void add_plots(const struct report *report) {
         figure_tall(out, report->facts, pacelc_draw, 250.0 * report->facts->pacelc_count,
                     440.0 * report->facts->pacelc_count, "PACELC");
     }
-    add_figures(report, "plots", "Latency and availability", out);
+    add_figures(report, "plots", "Latency and availability in the whole run", out);
+    if (report->run->scenario->design == NULL && next_violation(report->run, NULL) == NULL) {
+        html_usual_nodes(report->run, report->facts, out);
+    }
     text_add(out, "<div class=\"pair\">\n");
     double height = fmin(fmax(elections_height(report->facts), load_height(report->facts)), 340);
     figure_of_run(out, report->facts, elections_draw, PAGE_HALF, height, "times without a leader");
@@ -165,9 +186,9 @@ static void add_usual_slice(const struct report *report) {
         char heading[128];
         snprintf(heading, sizeof heading, "%s%s", wish.label != NULL ? "What led to it: " : "",
                  wish.label != NULL ? label : "Messages in space and time");
-        page_section(report->out, "space-time", heading);
+        begin_charts(report, "space-time", heading);
         figure_space_time(report->out, report->facts, scene->slice);
-        page_section_end(report->out);
+        end_charts(report);
     }
     scene_free(scene);
 }
@@ -186,7 +207,7 @@ static void add_violation(const struct report *report, const struct run_check *c
     const struct run *run = report->run;
     const struct phrase heading = phrase_of("%s is violated", check->label);
     const struct phrase missed = check_missed_words(run, check, goal_text_of_check(run, check));
-    page_section(report->out, id, phrase_capital(missed.text, run->scenario).text);
+    begin_charts(report, id, phrase_capital(missed.text, run->scenario).text);
     bool has_moment = check->result.at >= 0 && check->result.at < report->facts->duration;
     page_paragraph(report->out, "faint",
                    has_moment ? phrase_of("%s at %.6f s.", heading.text, fact_seconds(check->result.at)).text
@@ -215,7 +236,7 @@ static void add_violation(const struct report *report, const struct run_check *c
         }
         scene_free(scene);
     }
-    page_section_end(report->out);
+    end_charts(report);
 }
 
 static void add_violations(const struct report *report) {
@@ -417,27 +438,72 @@ static void add_origin(const struct report *report) {
     page_section_end(report->out);
 }
 
+/* `violation` stands at the top of the page, so the list only names it. It may be NULL. */
+static void add_findings(const struct report *report, const struct counterexample *violation) {
+    struct findings *findings = findings_copy(&report->source->account->findings);
+    for (struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
+        if (violation != NULL && it->kind == FINDING_VIOLATED &&
+            strcmp(it->subject.text, violation->check->label) == 0) {
+            it->detail = (struct phrase){""};
+        }
+    }
+    html_findings((const struct findings *[]){findings}, NULL, 1, report->out);
+    free(findings);
+}
+
+static void add_first_screen(struct report *report) {
+    const struct run *run = report->run;
+    const struct run_account *account = report->source->account;
+    const struct course course = course_of(run);
+    const struct sentence sentence = headline_of(run, account, &course, NULL);
+    struct counterexample *violation = counterexample_of(run, report->facts);
+    struct choice *choice = choice_of_run(run, account);
+    const bool has_services = run->scenario->design != NULL, has_cause = has_services && sentence.tone == TONE_BAD;
+    const bool leads_with_findings = violation == NULL && (run->verdict != VERDICT_HOLDS || has_cause);
+    bool has_story = false;
+    if (violation != NULL) {
+        html_sentence(
+            &(struct sentence){.tone = TONE_BAD, .lead = violation->headline, .cause = violation->explanation},
+            report->out);
+        page_paragraph(report->out, "faint", violation->rule.text);
+    } else if (leads_with_findings) {
+        add_findings(report, NULL);
+    }
+    if (has_cause && !headline_is_finding(&sentence, &account->findings)) {
+        html_sentence(&sentence, report->out);
+    } else if (has_cause && sentence.cause.text[0] != '\0') { /* no finding traces a cause through services */
+        page_paragraph(report->out, "cause", sentence.cause.text);
+    }
+    html_service(choice, report->out);
+    if (violation != NULL) {
+        html_causes(run, report->facts, violation, report->out);
+    } else if (has_services) {
+        has_story = html_services(run, report->facts, &sentence, report->out);
+    } else {
+        add_timeline(report, "timeline");
+    }
+    report->has_picture = true;
+    if (!leads_with_findings) {
+        add_findings(report, violation);
+    }
+    if (!has_story) {
+        add_story(report, "story");
+    }
+    if (violation != NULL || has_services) {
+        add_timeline(report, "timeline");
+    }
+    choice_free(choice);
+    free(violation);
+}
+
 void html_report(const struct html_source *source, struct text *out) {
     const struct run *run = source->run;
-    const struct course course = course_of(run);
-    const struct sentence sentence = headline_of(run, source->account, &course, NULL);
     struct facts *facts = facts_of_run(source->run);
     facts_take_account(facts, run->scenario, source->account);
     place_words_in_facts(facts);
     struct text body = {0};
     struct report report = {.source = source, .run = run, .facts = facts, .out = &body};
-    struct choice *choice = choice_of_run(run, source->account);
-    html_findings((const struct findings *[]){&source->account->findings}, NULL, 1, &body);
-    if (run->scenario->design != NULL && sentence.tone == TONE_BAD) { /* no finding traces a cause through services */
-        html_sentence(&sentence, &body);
-    }
-    html_service(choice, &body);
-    choice_free(choice);
-    const bool has_told_story = html_finding(run, facts, &sentence, &body);
-    add_timeline(&report, "timeline");
-    if (!has_told_story) {
-        add_story(&report, "story");
-    }
+    add_first_screen(&report);
     add_violations(&report);
     if (run->scenario->design != NULL) {
         FOR_ADDITIONS(it, html_additions, sections) {

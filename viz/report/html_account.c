@@ -1,17 +1,24 @@
 #include "viz/report/html_account.h"
 
 #include "sim/account/simulated.h"
+#include "sim/study/choice/fan_out_rows.h"
 #include "sim/study/choice/words.h"
 #include "viz/report/html_page.h"
 
 #include <math.h>
 
-static void add_group(const struct finding_group *group, const char *const *names, uint32_t count, struct text *out) {
+/* `goes_on`: it shares the entry of the one before it. */
+static void add_group(const struct finding_group *group, bool goes_on, const char *const *names, uint32_t count,
+                      struct text *out) {
     const struct finding_description *kind = &finding_kinds[group->finding.kind];
     struct text words = {0};
-    text_add(out, "<li><b>%s</b> <code title=\"", finding_level_names[group->finding.level]);
-    page_text(out, kind->meaning);
-    text_add(out, "\">%s</code> ", kind->name);
+    if (goes_on) {
+        text_add(out, "<br>\n");
+    } else {
+        text_add(out, "<li><b>%s</b> <code title=\"", finding_level_names[group->finding.level]);
+        page_text(out, kind->meaning);
+        text_add(out, "\">%s</code> ", kind->name);
+    }
     finding_add_sentence(&group->finding, group->runs, &words);
     page_text(out, words.bytes);
     words.length = 0;
@@ -23,7 +30,6 @@ static void add_group(const struct finding_group *group, const char *const *name
         page_text(out, words.length > 0 ? words.bytes : "all");
         text_add(out, ")</span>");
     }
-    text_add(out, "</li>\n");
     text_free(&words);
 }
 
@@ -34,9 +40,11 @@ void html_findings(const struct findings *const *pools, const char *const *names
         page_section(out, "findings", "Findings");
         text_add(out, "<ul>\n");
         for (uint32_t i = 0; i < groups.count && i < MOST_SHOWN; i++) {
-            add_group(&groups.items[i], names, count, out);
+            const bool goes_on = i > 0 && finding_shares_entry(&groups.items[i - 1].finding, &groups.items[i].finding);
+            text_add(out, "%s", i > 0 && !goes_on ? "</li>\n" : "");
+            add_group(&groups.items[i], goes_on, names, count, out);
         }
-        text_add(out, "</ul>\n");
+        text_add(out, "</li>\n</ul>\n");
         if (groups.count > MOST_SHOWN) {
             page_paragraph(out, "faint", phrase_of("And %u more.", groups.count - MOST_SHOWN).text);
         }
@@ -47,21 +55,47 @@ void html_findings(const struct findings *const *pools, const char *const *names
 
 static void add_line(const struct choice *choice, uint32_t period, enum access access, struct text *out) {
     const struct choice_row *row = &choice->rows[0];
+    const bool is_first = access == ACCESS_READ || !choice_has_access(choice, ACCESS_READ);
+    const bool is_normal = period == NORMAL_PERIOD;
     page_row(out);
-    page_cell(out, (double)NAN, choice_period_heading(choice, period).text);
+    page_cell(out, (double)NAN, choice_period_heading(choice, period).text); /* in each line, as lines can be sorted */
     page_cell(out, (double)NAN, choice->setting.nouns[access].text);
     for (uint32_t region = 0; region < choice->setting.region_count; region++) {
         const struct row_cell *cell = &row->periods[period].cells[region][access];
         page_cell(out, cell->median_s, choice_cell(choice, cell).text);
     }
-    page_cell(out, (double)NAN, access == ACCESS_READ ? choice_stale(row, period).text : "");
-    page_cell(out, (double)NAN, period != NORMAL_PERIOD ? choice_recovery(choice, row, period).text : "");
+    if (choice_has_staleness(choice)) {
+        page_cell(out, (double)NAN, (is_first ? choice_stale(row, period) : choice_oldest(row, period)).text);
+    }
+    if (choice_has_cost(choice)) {
+        page_cell(out, (double)NAN, is_first && is_normal ? phrase_value(UNIT_COUNT, row->cost).text : "");
+    }
+    if (choice_count_faults(choice) > 0) {
+        const struct phrase stop = is_first ? choice_stop(row, period) : choice_stop_detail(choice, row, period);
+        page_cell(out, (double)NAN, is_normal ? "" : stop.text);
+    }
+    if (choice->period_count > 1) {
+        page_cell(out, (double)NAN, is_first && !is_normal ? choice_recovery(choice, row, period).text : "");
+    }
     page_row_end(out);
+}
+
+static void add_fan_out(const struct choice *choice, struct text *out) {
+    page_table(out, (const char *[]){"fan-out", "normally"}, 2);
+    for (enum fan_out_line line = 0; line < FAN_OUT_LINES; line++) {
+        if (fan_out_label(choice, line) != NULL) {
+            page_row(out);
+            page_cell(out, (double)NAN, fan_out_label(choice, line));
+            page_cell(out, (double)NAN, fan_out_cell(&choice->rows[0].fan_out, line).text);
+            page_row_end(out);
+        }
+    }
+    page_table_end(out);
 }
 
 void html_service(const struct choice *choice, struct text *out) {
     struct phrase regions[CHOICE_MOST_REGIONS];
-    const char *columns[CHOICE_MOST_REGIONS + 4] = {"period", "median/p99"};
+    const char *columns[CHOICE_MOST_REGIONS + 6] = {"period", "median/p99"};
     uint32_t count = 2;
     if (choice->setting.region_count == 0) {
         return;
@@ -70,8 +104,18 @@ void html_service(const struct choice *choice, struct text *out) {
         regions[region] = choice_region_heading(choice, region);
         columns[count++] = regions[region].text;
     }
-    columns[count++] = "stale";
-    columns[count++] = "recovery";
+    if (choice_has_staleness(choice)) {
+        columns[count++] = "stale";
+    }
+    if (choice_has_cost(choice)) {
+        columns[count++] = "cost/million";
+    }
+    if (choice_count_faults(choice) > 0) {
+        columns[count++] = "stop";
+    }
+    if (choice->period_count > 1) {
+        columns[count++] = "recovery";
+    }
     page_section(out, "service", "What clients got");
     page_paragraph(out, "", phrase_of("%s: %s", choice->rows[0].kind.text, choice->rows[0].simulated.text).text);
     page_paragraph(out, "", phrase_of("Clients: %s", choice->rows[0].clients.text).text);
@@ -86,5 +130,8 @@ void html_service(const struct choice *choice, struct text *out) {
         }
     }
     page_table_end(out);
+    if (choice_has_fan_out(choice)) {
+        add_fan_out(choice, out);
+    }
     page_section_end(out);
 }

@@ -7,8 +7,6 @@
 #include "viz/report/html_page.h"
 #include "viz/run/scene.h"
 
-#include <stdlib.h>
-
 enum { PICTURE_WIDTH = 680, PICTURE_HEIGHT = 440 };
 
 void html_sentence(const struct sentence *sentence, struct text *out) {
@@ -75,19 +73,15 @@ static void add_nodes(const struct nodes_drawing *drawing, struct text *out) {
                                                draw_nodes, drawing});
 }
 
-static void add_usual_nodes(const struct run *run, const struct facts *facts, struct text *out) {
+void html_usual_nodes(const struct run *run, const struct facts *facts, struct text *out) {
     const struct scene_wish wish = {.at = scene_usual_moment(facts), .is_about = true, .chosen = NODE_NONE};
     struct scene *scene = scene_new(run->scenario, run->options.tie_salt, &wish);
     add_nodes(&(struct nodes_drawing){facts, scene->moment, NULL}, out);
     scene_free(scene);
 }
 
-static void add_violation(const struct run *run, const struct facts *facts, struct counterexample *violation,
-                          struct text *out) {
+void html_causes(const struct run *run, const struct facts *facts, struct counterexample *violation, struct text *out) {
     struct scene *scene = scene_of_violation(run, facts, violation);
-    html_sentence(&(struct sentence){.tone = TONE_BAD, .lead = violation->headline, .cause = violation->explanation},
-                  out);
-    page_paragraph(out, "faint", violation->rule.text);
     text_add(out, "<div class=\"lead\">\n");
     page_section(out, "causes", "What led to it");
     html_story(&violation->causes, out);
@@ -119,14 +113,8 @@ static void add_architecture(const struct run *run, const struct sentence *sente
     architecture_free(architecture);
 }
 
-bool html_finding(const struct run *run, const struct facts *facts, const struct sentence *sentence, struct text *out) {
-    const bool is_design = run->scenario->design != NULL;
-    struct counterexample *violation = counterexample_of(run, facts);
-    if (violation != NULL) {
-        add_violation(run, facts, violation, out);
-        free(violation);
-        return false;
-    }
+bool html_services(const struct run *run, const struct facts *facts, const struct sentence *sentence,
+                   struct text *out) {
     text_add(out, "<div class=\"lead\">\n");
     bool is_told = false;
     FOR_ADDITIONS(it, html_additions, lead) {
@@ -138,11 +126,7 @@ bool html_finding(const struct run *run, const struct facts *facts, const struct
         page_section_end(out);
     }
     text_add(out, "<div id=\"stage\">\n");
-    if (is_design) {
-        add_architecture(run, sentence, out);
-    } else {
-        add_usual_nodes(run, facts, out);
-    }
+    add_architecture(run, sentence, out);
     text_add(out, "</div>\n</div>\n");
     return !is_told;
 }

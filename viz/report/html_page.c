@@ -211,12 +211,17 @@ void page_contents(struct text *out, const struct page_link *links, uint32_t cou
     text_add(out, "</nav>\n");
 }
 
-void page_section(struct text *out, const char *id, const char *heading) {
+static void begin_section(struct text *out, const char *id) {
     text_add(out, "<section");
     if (id != NULL) {
         text_add(out, " id=\"%s\"", id);
     }
-    text_add(out, ">\n<h2>");
+    text_add(out, ">\n");
+}
+
+void page_section(struct text *out, const char *id, const char *heading) {
+    begin_section(out, id);
+    text_add(out, "<h2>");
     page_text(out, heading);
     text_add(out, "</h2>\n");
 }
@@ -226,7 +231,8 @@ void page_section_end(struct text *out) {
 }
 
 void page_fold(struct text *out, const char *id, const char *heading) {
-    text_add(out, "<section id=\"%s\">\n<details><summary><h2>", id);
+    begin_section(out, id);
+    text_add(out, "<details><summary><h2>");
     page_text(out, heading);
     text_add(out, "</h2></summary>\n");
 }

@@ -106,7 +106,11 @@ static void describe_harm(const struct scenario *scenario, const struct choice_s
     }
     lane->harm_when = phrase_of("%s", most > 0 ? "without a fault" : "");
     if (worst != NORMAL_PERIOD) {
-        lane->harm_when = periods_describe(scenario, &periods, worst - 1).during;
+        const struct period_words words = periods_describe(scenario, &periods, worst - 1);
+        lane->harm_when = words.during;
+        if (period_shows_worst(&words)) { /* the lane shows all stretches, so it counts its marks instead */
+            lane->harm = (struct phrase){""};
+        }
     }
 }
 

@@ -80,7 +80,7 @@ static void write_verdict(struct writer *writer) {
     const struct findings *findings = &loaded->account.findings;
     enum ink ink;
     struct phrase verdict = phrase_of("%s%s", fact_verdict(loaded->facts, &ink),
-                                      findings_warning_words(findings_count(findings, FINDING_WARNING)).text);
+                                      findings_warning_words(findings_count_warnings(findings)).text);
     if (loaded->violation_count > 0) {
         verdict = phrase_of("%s: %s", fact_verdict(loaded->facts, &ink), loaded->violations[0].words);
     }

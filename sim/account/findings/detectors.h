@@ -6,7 +6,6 @@
 #include "sim/account/twin.h"
 
 #define NORMAL_FAILURES 0.01 /* the table shows a smaller share of all requests, but it is no news */
-#define MANY_FAILURES 0.05   /* of the requests of a region, or of a kind; a lossy network alone explains less */
 
 struct inquiry {
     const struct run *run;

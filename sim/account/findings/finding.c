@@ -8,24 +8,46 @@
 #include <stdlib.h>
 #include <string.h>
 
+static bool has_subject_by_chance(enum finding_kind kind) {
+    switch (kind) {
+    case FINDING_REGION_DOWN:
+    case FINDING_READS_DOWN:
+    case FINDING_WRITES_DOWN:
+    case FINDING_REQUESTS_FAIL:
+    case FINDING_NO_RECOVERY:
+    case FINDING_FEW_REQUESTS:
+        return true;
+    default:
+        return false;
+    }
+}
+
 int finding_compare(const struct run_finding *a, const struct run_finding *b) {
     if (a->level != b->level || a->kind != b->kind) {
         return compare_then(compare_signed(a->level, b->level), compare_signed(a->kind, b->kind));
     }
+    const int by_subject = has_subject_by_chance(a->kind) ? 0 : strcmp(a->subject.text, b->subject.text);
     return compare_then(compare_signed(a->period, b->period),
-                        compare_then(strcmp(a->subject.text, b->subject.text), strcmp(a->when.text, b->when.text)));
+                        compare_then(by_subject, strcmp(a->when.text, b->when.text)));
 }
 
 bool finding_is_same(const struct run_finding *a, const struct run_finding *b) {
     return finding_compare(a, b) == 0;
 }
 
+bool finding_shares_entry(const struct run_finding *a, const struct run_finding *b) {
+    return a->kind == b->kind && a->level == b->level && a->period == b->period && a->period > 0;
+}
+
 static void merge(struct run_finding *pooled, const struct run_finding *more) {
     pooled->details_differ |= more->details_differ || strcmp(pooled->detail.text, more->detail.text) != 0;
+    pooled->subjects_differ |= more->subjects_differ || strcmp(pooled->subject.text, more->subject.text) != 0;
     if (more->most > pooled->most || (more->most == pooled->most && more->seed < pooled->seed)) {
         pooled->most = more->most;
         pooled->seed = more->seed;
         pooled->detail = more->detail;
+        pooled->subject = more->subject;
+        pooled->subject_name = more->subject_name;
     }
     if (more->least < pooled->least) {
         pooled->least = more->least;
@@ -125,11 +147,22 @@ uint32_t findings_count(const struct findings *findings, enum finding_level leve
     return count;
 }
 
+uint32_t findings_count_warnings(const struct findings *findings) {
+    uint32_t count = 0;
+    for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
+        count += it->level == FINDING_WARNING && (it == findings->items || !finding_shares_entry(it - 1, it));
+    }
+    return count;
+}
+
 /* ---- Groups ---- */
 
 static bool can_join(const struct finding_group *group, const struct run_finding *finding, uint64_t runs) {
     const struct run_finding *own = &group->finding;
     if (!finding_is_same(own, finding) || strcmp(own->detail.text, finding->detail.text) != 0) {
+        return false;
+    }
+    if (strcmp(own->subject.text, finding->subject.text) != 0 || own->subjects_differ != finding->subjects_differ) {
         return false;
     }
     return finding->level == FINDING_NOTE || (own->runs == group->runs && finding->runs == runs);
@@ -149,7 +182,6 @@ static void add_to_groups(struct finding_groups *groups, const struct run_findin
         groups->items = memory_grow(groups->items, groups->count, sizeof *groups->items);
         memmove(&groups->items[at + 1], &groups->items[at], (groups->count++ - at) * sizeof *groups->items);
         groups->items[at] = (struct finding_group){.finding = *finding, .runs = runs};
-        groups->warnings += finding->level == FINDING_WARNING;
     }
     struct finding_group *group = &groups->items[at];
     group->members = memory_grow(group->members, group->count, sizeof *group->members);
@@ -162,6 +194,11 @@ struct finding_groups findings_group(const struct findings *const *pools, uint32
         for (uint32_t i = 0; i < pools[pool]->count; i++) {
             add_to_groups(&groups, &pools[pool]->items[i], pools[pool]->runs, pool);
         }
+    }
+    for (uint32_t i = 0; i < groups.count; i++) {
+        const struct run_finding *it = &groups.items[i].finding;
+        groups.warnings +=
+            it->level == FINDING_WARNING && (i == 0 || !finding_shares_entry(&groups.items[i - 1].finding, it));
     }
     return groups;
 }

@@ -10,7 +10,8 @@
 #include "sim/format/json_write.h"
 #include "sim/run/words/phrase.h"
 
-/* Two findings are the same if their kind, subject and `when` are. So these must not depend on chance. */
+/* Two findings are the same if their kind, subject and `when` are. So these must not depend on chance.
+ * Only the regions that a fault leaves without service may: a pool has the subject of the run with `seed`. */
 struct run_finding {
     enum finding_kind kind;
     enum finding_level level;
@@ -24,6 +25,7 @@ struct run_finding {
     bool is_bound;              /* the true value may be greater */
     struct phrase detail;       /* a sentence without a full stop, from the run with `seed`; may be "" */
     bool details_differ;        /* between the runs */
+    bool subjects_differ;       /* likewise */
     uint64_t runs;              /* that have it */
     uint64_t seed;              /* of the run with the greatest value; the lowest of these */
 };
@@ -50,6 +52,8 @@ void findings_add_detail(struct findings *findings, enum finding_kind kind, cons
 void findings_pool(struct findings *pool, const struct findings *more);
 void findings_pool_one(struct findings *pool, const struct run_finding *finding); /* it leaves `pool->runs` alone */
 bool finding_is_same(const struct run_finding *a, const struct run_finding *b);
+/* One kind of finding takes one entry of a report for each fault, although it may need several sentences. */
+bool finding_shares_entry(const struct run_finding *a, const struct run_finding *b);
 int finding_compare(const struct run_finding *a, const struct run_finding *b); /* in the order of a list */
 
 /* The bytes at the start of the struct that are in use. */
@@ -59,6 +63,7 @@ struct findings *findings_copy(const struct findings *findings); /* of only thes
 const struct run_finding *findings_find(const struct findings *findings,
                                         enum finding_kind kind); /* the first; or NULL */
 uint32_t findings_count(const struct findings *findings, enum finding_level level);
+uint32_t findings_count_warnings(const struct findings *findings); /* their entries */
 
 /* A finding that several pools share, such as those of the designs in a comparison. */
 struct finding_group {
@@ -68,7 +73,7 @@ struct finding_group {
 };
 struct finding_groups {
     struct finding_group *items; /* in the order of a list */
-    uint32_t count, warnings;
+    uint32_t count, warnings;    /* `warnings`: their entries */
 };
 /* Findings with different details stay apart. So does a warning that only some runs of its pool have. */
 struct finding_groups findings_group(const struct findings *const *pools, uint32_t count);

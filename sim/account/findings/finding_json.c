@@ -31,6 +31,9 @@ void run_finding_put(const struct run_finding *finding, uint64_t runs, struct js
     }
     json_put_string(json, "detail", finding->detail.text);
     json_put_bool(json, "details_differ", finding->details_differ);
+    if (finding->subjects_differ) {
+        json_put_bool(json, "subjects_differ", true);
+    }
     json_put_count(json, "runs", finding->runs);
     json_put_seed(json, "seed", finding->seed);
     json_end(json);
@@ -86,6 +89,7 @@ bool run_finding_read(const cJSON *from, struct run_finding *finding) {
                                     .is_bound = cJSON_IsTrue(json_get(from, "is_bound")),
                                     .detail = read_text(from, "detail"),
                                     .details_differ = cJSON_IsTrue(json_get(from, "details_differ")),
+                                    .subjects_differ = cJSON_IsTrue(json_get(from, "subjects_differ")),
                                     .runs = (uint64_t)read_number(from, "runs", LARGEST),
                                     .seed = read_seed(from)};
     while (finding->level < FINDING_LEVELS && strcmp(finding_level_names[finding->level], level.text) != 0) {

@@ -1,6 +1,7 @@
 /* Findings in words. Every format prints these same sentences. */
 #include "sim/account/findings/finding.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <math.h>
 #include <string.h>
@@ -23,7 +24,7 @@ static void add_value(const struct run_finding *finding, struct text *out) {
     if (finding->is_bound) {
         text_add(out, "at least ");
     }
-    if (strcmp(least.text, most.text) != 0) {
+    if (strcmp(least.text, most.text) != 0 && !finding->subjects_differ) {
         text_add(out, "%s to ", least.text);
     }
     text_add(out, "%s", most.text);
@@ -61,13 +62,19 @@ static void add_filled(const struct run_finding *finding, const char *sentence, 
 
 void finding_add_sentence(const struct run_finding *finding, uint64_t runs, struct text *out) {
     const char *sentence = finding_kinds[finding->kind].sentence, *detail = finding->detail.text;
+    if (finding->kind == FINDING_REQUESTS_FAIL && isdigit((unsigned char)detail[0])) {
+        sentence = NULL; /* the detail counts the requests. A closed load and an earlier release have only a share */
+    }
     if (sentence != NULL) {
         add_filled(finding, sentence, out);
     }
     if (detail[0] != '\0') {
         text_add(out, "%s%s", sentence != NULL ? ": " : "", detail);
     }
-    if (finding->runs < runs) {
+    if (finding->subjects_differ && sentence != NULL) {
+        text_add(out, " (seed %" PRIu64 "; there or elsewhere in %" PRIu64 " of %" PRIu64 " runs)", finding->seed,
+                 finding->runs, runs);
+    } else if (finding->runs < runs) {
         text_add(out, " (in %" PRIu64 " of %" PRIu64 " runs; seed %" PRIu64 ")", finding->runs, runs, finding->seed);
     } else if (finding->details_differ) {
         text_add(out, " (seed %" PRIu64 ")", finding->seed);

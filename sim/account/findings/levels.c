@@ -109,7 +109,8 @@ static bool is_worse_form(const struct run_finding *finding, enum finding_kind o
     case FINDING_WRITES_LOST:
         return kind == FINDING_COPIES_DESTROYED;
     case FINDING_PAUSE:
-        return kind == FINDING_OUTAGE;
+    case FINDING_OUTAGE: /* a stop that may be an outage must not pass where a shorter one fails */
+        return kind == FINDING_OUTAGE || (kind == FINDING_FEW_REQUESTS && finding->unserved != 0);
     case FINDING_READS_DOWN:
         return (finding->unserved >> ACCESS_READ & 1) != 0;
     case FINDING_WRITES_DOWN:

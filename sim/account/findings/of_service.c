@@ -4,9 +4,10 @@
 #include "sim/account/findings/missing.h"
 #include "sim/run/cut_off_doubt.h"
 
+#include <assert.h>
 #include <math.h>
+#include <string.h>
 
-#define PAUSE_S 0.5 /* users hardly notice less */
 #define SLOW_FACTOR 5.0
 #define SLOW_S 0.05
 
@@ -19,6 +20,7 @@ struct view {
     const struct period_cells *normal, *cells;
     uint32_t index;
     struct period_words words;
+    struct phrase when; /* the time that the figures of its cells are about */
     const struct run *run;
     const struct scenario *scenario;
     const struct fault_periods *periods;
@@ -36,13 +38,41 @@ static uint8_t bits_of(int kind) {
     return (uint8_t)(kind == OUTAGE_OF_ALL ? BOTH_KINDS : 1 << kind);
 }
 
-/* The share of the requests that the period makes fail. */
+/* The share of the requests that the period makes fail, or wait out a long stop. */
 static double harmed_share(const struct view *view, const struct cell *cell) {
-    const double anyway = view->knows_twin_fails ? cell->failed_in_twin : 0;
+    const double anyway = cell->held + (view->knows_twin_fails ? cell->failed_in_twin : 0);
     return cell->failed > anyway ? (cell->failed - anyway) / cell->asked : 0;
 }
 
 /* ---- Stops of all regions ---- */
+
+/* The regions that normally send this kind of request. */
+static uint32_t find_senders(const struct view *view, int kind) {
+    uint32_t senders = 0;
+    for (uint32_t region = 0; region < view->setting->region_count; region++) {
+        if (!view->setting->regions[region].is_foreign && cells_sum(view->normal, 1u << region, kind).asked > 0) {
+            senders |= 1u << region;
+        }
+    }
+    return senders;
+}
+
+/* A long stop is an outage only if most regions have tried. Returns the others if they have not, and otherwise 0. */
+static uint32_t find_untried(const struct view *view, int kind) {
+    const struct outage *outage = &view->cells->outages[kind];
+    const uint32_t untried = find_senders(view, kind) & ~outage->regions;
+    const bool are_many = __builtin_popcount(untried) >= __builtin_popcount(outage->regions);
+    return outage->length_s >= OUTAGE_S && are_many ? untried : 0;
+}
+
+/* Whether a long stop of these requests has no finding "outage". */
+static bool is_outage_in_doubt(const struct view *view, int access) {
+    const bool stops_all = view->cells->outages[OUTAGE_OF_ALL].length_s >= OUTAGE_S;
+    if (view->cells->outages[access].length_s >= OUTAGE_S && find_untried(view, access) == 0) {
+        return false;
+    }
+    return find_untried(view, stops_all ? OUTAGE_OF_ALL : access) != 0;
+}
 
 static void add_outage(const struct view *view, int kind, struct findings *findings) {
     const struct outage *outage = &view->cells->outages[kind];
@@ -67,12 +97,12 @@ static void add_outage(const struct view *view, int kind, struct findings *findi
 static void add_outages(const struct view *view, struct findings *findings) {
     const double all_s = view->cells->outages[OUTAGE_OF_ALL].length_s;
     double least_s = PAUSE_S;
-    if (all_s >= PAUSE_S) {
+    if (all_s >= PAUSE_S && find_untried(view, OUTAGE_OF_ALL) == 0) {
         add_outage(view, OUTAGE_OF_ALL, findings);
         least_s = all_s < OUTAGE_S ? fmin(2 * all_s, OUTAGE_S) : 2 * all_s;
     }
     for (int access = 0; access < ACCESS_COUNT; access++) {
-        if (view->cells->outages[access].length_s >= least_s) {
+        if (view->cells->outages[access].length_s >= least_s && find_untried(view, access) == 0) {
             add_outage(view, access, findings);
         }
     }
@@ -85,7 +115,7 @@ static uint32_t find_served(const struct view *view, int access) {
     uint32_t served = 0;
     for (uint32_t region = 0; region < view->setting->region_count; region++) {
         const struct cell *cell = &view->cells->cells[region][access];
-        if (cell->asked > 0 && cell_failed_share(cell) < NOT_SERVED_SHARE) {
+        if (cell->failed - cell->held < NOT_SERVED_SHARE * cell->asked) {
             served |= 1u << region;
         }
     }
@@ -113,7 +143,7 @@ static void add_down(const struct view *view, enum finding_kind finding, uint32_
         }
         findings_add(findings, &(struct run_finding){.kind = finding,
                                                      .subject = choice_places(view->setting, regions),
-                                                     .when = view->words.span,
+                                                     .when = view->when,
                                                      .period = view->index,
                                                      .most = cell_failed_share(&sum),
                                                      .unserved = bits_of(kind),
@@ -129,6 +159,26 @@ static void add_regions(const struct view *view, struct findings *findings) {
     add_down(view, FINDING_WRITES_DOWN, view->down[ACCESS_WRITE] & ~down, ACCESS_WRITE, findings);
 }
 
+static void add_few_requests(const struct view *view, struct findings *findings) {
+    struct run_finding finding = {.kind = FINDING_FEW_REQUESTS, .when = view->words.span, .period = view->index};
+    uint32_t unknown = 0;
+    for (int access = 0; access < ACCESS_COUNT; access++) {
+        if (is_outage_in_doubt(view, access)) {
+            unknown |= find_untried(view, access) | find_untried(view, OUTAGE_OF_ALL);
+            finding.unserved |= bits_of(access);
+        } else if (view->down[access] != 0 && find_served(view, access) == 0) {
+            for (uint32_t left = find_senders(view, access); left != 0; left &= left - 1) {
+                const int region = __builtin_ctz(left);
+                unknown |= (uint32_t)(view->cells->cells[region][access].asked == 0) << region;
+            }
+        }
+    }
+    if (unknown != 0) {
+        finding.subject = choice_places(view->setting, unknown);
+        findings_add(findings, &finding);
+    }
+}
+
 /* ---- Other failures ---- */
 
 /* The counts of these regions, without what an outage or a region without service accounts for. */
@@ -136,17 +186,50 @@ static struct cell count_rest(const struct view *view, uint32_t regions, int kin
     struct cell rest = {0};
     for (int access = 0; access < ACCESS_COUNT; access++) {
         if (kind == OUTAGE_OF_ALL || kind == access) {
-            const struct cell more = cells_sum(view->cells, regions & ~view->down[access], access);
+            struct cell more = cells_sum(view->cells, regions & ~view->down[access], access);
+            more.failed -= is_outage_in_doubt(view, access) ? 0 : more.in_outage;
             cell_add(&rest, &more);
         }
     }
-    rest.failed -= rest.in_outage;
     return rest;
 }
 
 static double rest_share(const struct view *view, uint32_t regions, int kind) {
     const struct cell rest = count_rest(view, regions, kind);
     return harmed_share(view, &rest);
+}
+
+static struct phrase nearest_clock(sim_time at) {
+    return phrase_clock(at < SIM_SECOND ? at : at + SIM_SECOND / 20); /* it would drop the hundredths */
+}
+
+/* "32 requests fail in Oregon, from 10 s to 10.5 s" */
+static struct phrase count_words(struct unserved_requests requests, const char *noun, const char *where) {
+    assert(requests.first <= requests.last);
+    const struct phrase first = nearest_clock(requests.first), last = nearest_clock(requests.last);
+    const char *pattern = requests.waited > 0 ? "{} {*}{ fails or waits|s fail or wait}" : "{} {*}{ fails|s fail}";
+    const struct phrase what = phrase_fill(pattern, phrase_count(requests.count).text, requests.count == 1, noun);
+    const char *comma = where[0] != '\0' ? "," : "";
+    if (strcmp(first.text, last.text) == 0) {
+        return phrase_of("%s%s%s at %s", what.text, where, comma, first.text);
+    }
+    return phrase_of("%s%s%s from %s to %s", what.text, where, comma, first.text, last.text);
+}
+
+/* The words for all regions and kinds that have failures which no other finding tells of. */
+static struct phrase count_rest_words(const struct view *view) {
+    uint32_t regions = 0, kinds = 0;
+    for (uint32_t i = 0; i < view->setting->region_count * ACCESS_COUNT; i++) {
+        const uint32_t region = i / ACCESS_COUNT, access = i % ACCESS_COUNT;
+        if (count_rest(view, 1u << region, (int)access).failed > 0) {
+            regions |= 1u << region;
+            kinds |= 1u << access;
+        }
+    }
+    assert(kinds != 0);
+    const int kind = kinds == BOTH_KINDS ? OUTAGE_OF_ALL : __builtin_ctz(kinds);
+    return count_words(cells_sum(view->cells, regions, kind).unserved, noun_of(view, kind),
+                       choice_in_places(view->setting, regions).text);
 }
 
 static struct run_finding failures_of(const struct view *view, const char *noun, struct cell sum) {
@@ -156,12 +239,13 @@ static struct run_finding failures_of(const struct view *view, const char *noun,
     }
     return (struct run_finding){.kind = FINDING_REQUESTS_FAIL,
                                 .subject = what,
-                                .when = view->words.span,
+                                .when = view->when,
                                 .period = view->index,
                                 .most = cell_failed_share(&sum)};
 }
 
-static void add_failures(const struct view *view, struct findings *findings) {
+/* Returns false if too few reads and writes fail. */
+static bool find_failures(const struct view *view, struct run_finding *found) {
     const bool reads = rest_share(view, UINT32_MAX, ACCESS_READ) > MANY_FAILURES;
     const bool writes = rest_share(view, UINT32_MAX, ACCESS_WRITE) > MANY_FAILURES;
     uint32_t failing = 0; /* regions */
@@ -173,7 +257,7 @@ static void add_failures(const struct view *view, struct findings *findings) {
         }
     }
     if (!reads && !writes && failing == 0 && unserved == 0) {
-        return;
+        return false;
     }
     int kind = OUTAGE_OF_ALL;
     if (reads != writes) {
@@ -186,15 +270,28 @@ static void add_failures(const struct view *view, struct findings *findings) {
         finding.subject = phrase_of("%s%s", finding.subject.text, choice_in_places(view->setting, counted).text);
     }
     finding.unserved = unserved;
-    findings_add(findings, &finding);
+    if (!view->is_closed) { /* a blocked client sends few requests, so their number would mislead */
+        finding.detail = count_rest_words(view);
+    }
+    *found = finding;
+    return true;
 }
 
-/* They are writes too, so they only get their own finding if they fail much more often. */
-static void add_other_failures(const struct view *view, struct findings *findings) {
+/* Follows are writes too, so they are only named if they fail much more often. */
+static void add_failures(const struct view *view, struct findings *findings) {
     const double much_more = 0.25;
-    const struct cell writes = cells_sum(view->cells, UINT32_MAX, ACCESS_WRITE);
-    if (harmed_share(view, &view->cells->others) > cell_failed_share(&writes) + much_more) {
-        const struct run_finding finding = failures_of(view, "follows, unfollows and retraction", view->cells->others);
+    const char *const noun = "follows, unfollows and retraction";
+    const struct cell writes = cells_sum(view->cells, UINT32_MAX, ACCESS_WRITE), *others = &view->cells->others;
+    const bool fail_others = harmed_share(view, others) > cell_failed_share(&writes) + much_more;
+    struct run_finding finding = failures_of(view, noun, *others);
+    const bool fail_usual = find_failures(view, &finding);
+    if (fail_others && !view->is_closed) {
+        finding.detail = phrase_of("%s%s%s", finding.detail.text, fail_usual ? "; " : "",
+                                   count_words(others->unserved, noun, "").text);
+    } else if (fail_others && fail_usual) {
+        finding.detail = phrase_of("for %ss, it is %s", noun, phrase_share(cell_failed_share(others)).text);
+    }
+    if (fail_usual || fail_others) {
         findings_add(findings, &finding);
     }
 }
@@ -247,7 +344,7 @@ static void add_slowness(const struct view *view, int access, struct findings *f
         const struct phrase cause = silences_nodes(view) ? timeout_words(view->scenario, least_s) : (struct phrase){""};
         findings_add(findings, &(struct run_finding){.kind = FINDING_SLOW,
                                                      .subject = phrase_of("%ss%s", noun_of(view, access), where.text),
-                                                     .when = view->words.span,
+                                                     .when = view->when,
                                                      .period = view->index,
                                                      .most = factor,
                                                      .detail = cause});
@@ -264,7 +361,8 @@ static void add_staleness(const struct view *view, struct findings *findings) {
     const double usual = cells_stale_share(view->normal->stale), during = cells_stale_share(view->cells->stale);
     const struct phrase after = periods_after_words(view->scenario, view->periods, view->index - 1, SIM_NEVER);
     if (during > 2 * usual) {
-        add_stale_share(during, view->index, view->words.length_s > 0 ? view->words.span : after, findings);
+        const bool has_own_words = view->words.length_s > 0 || period_shows_worst(&view->words);
+        add_stale_share(during, view->index, has_own_words ? view->when : after, findings);
     } else if (view->cells->stale_after.stale > 0 && usual == 0) {
         add_stale_share(cells_stale_share(view->cells->stale_after), view->index,
                         phrase_of("in the recovery %s", after.text), findings);
@@ -329,6 +427,7 @@ static void detect_in_period(const struct inquiry *inquiry, const struct fault_p
                         .scenario = scenario,
                         .periods = periods,
                         .knows_twin_fails = knows_twin_fails};
+    view.when = phrase_of("%s%s", period_shows_worst(&view.words) ? "at the worst time " : "", view.words.span.text);
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
         view.is_closed |= scenario->workloads[i].arrivals == ARRIVALS_CLOSED;
     }
@@ -339,7 +438,7 @@ static void detect_in_period(const struct inquiry *inquiry, const struct fault_p
     add_outages(&view, findings);
     add_regions(&view, findings);
     add_failures(&view, findings);
-    add_other_failures(&view, findings);
+    add_few_requests(&view, findings);
     add_staleness(&view, findings);
     add_lasting(&view, findings);
     if (view.words.late_s > 0 && view.cells->has_touched) {
@@ -362,7 +461,10 @@ void detect_service(const struct inquiry *inquiry, struct findings *findings) {
             detect_in_period(inquiry, &periods, i, knows_twin_fails, findings);
         }
     }
-    if (inquiry->twin_obstacle != NULL) {
+    if (inquiry->twin_obstacle != NULL && cells_total(normal).asked == 0) {
+        findings_add_detail(findings, FINDING_NO_NORMAL, "",
+                            phrase_of("no request ends before the first fault, and %s", inquiry->twin_obstacle));
+    } else if (inquiry->twin_obstacle != NULL) {
         findings_add_detail(findings, FINDING_NO_TWIN, "", phrase_of("%s", inquiry->twin_obstacle));
     }
     const struct cut_off requests = cut_off_doubt_requests(run);

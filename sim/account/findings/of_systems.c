@@ -275,7 +275,10 @@ static void add_backlog(const struct inquiry *inquiry, struct findings *findings
         cause = cause_words(inquiry->run);
     }
     if (backlog->is_in_run || backlog->is_in_twin) {
-        finding.detail = phrase_of("%s without end%s", backlog->words.text, cause.text);
+        const sim_time end = backlogs_end(inquiry->run->scenario);
+        const struct phrase until = phrase_of("until its load ends at %s", phrase_clock(end).text);
+        finding.detail = phrase_of("%s %s%s", backlog->words.text,
+                                   end < inquiry->run->scenario->duration ? until.text : "without end", cause.text);
         findings_add(findings, &finding);
     }
 }

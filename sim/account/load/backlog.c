@@ -41,13 +41,30 @@ struct backlogs {
 
 /* ---- Looking ---- */
 
+/* A workload is a peak that passes if another one goes on after it, for at least as long as it has lasted. */
+static bool is_burst(const struct scenario *scenario, const struct workload_config *workload) {
+    if (workload->until >= scenario->duration) {
+        return false;
+    }
+    const struct load_dial dial = load_dial_of(scenario);
+    for (const struct workload_config *it = scenario->workloads; it < scenario->workloads + scenario->workload_count;
+         it++) {
+        const sim_time until = it->until < scenario->duration ? it->until : scenario->duration;
+        const bool goes_on = it->from < workload->until && until - workload->until >= workload->until - workload->from;
+        if (it != workload && load_dial_turns(&dial, it) && goes_on) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The time in which the workloads that make up the load all run; if there is none, the time in which any does. */
 static struct interval loaded_time(const struct scenario *scenario) {
     const struct load_dial dial = load_dial_of(scenario);
     struct interval all = {scenario->warmup, scenario->duration}, any = {scenario->duration, 0};
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
         const struct workload_config *workload = &scenario->workloads[i];
-        if (load_dial_turns(&dial, workload)) {
+        if (load_dial_turns(&dial, workload) && !is_burst(scenario, workload)) {
             all.from = workload->from > all.from ? workload->from : all.from;
             all.until = workload->until < all.until ? workload->until : all.until;
             any.from = workload->from < any.from ? workload->from : any.from;
@@ -56,6 +73,10 @@ static struct interval loaded_time(const struct scenario *scenario) {
     }
     any.until = any.until < scenario->duration ? any.until : scenario->duration;
     return all.from < all.until ? all : any;
+}
+
+sim_time backlogs_end(const struct scenario *scenario) {
+    return loaded_time(scenario).until;
 }
 
 struct backlogs *backlogs_new(const struct run *run) {
@@ -254,7 +275,8 @@ static bool is_calm(const struct run *run, struct interval step) {
         }
     }
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
-        if (is_ramp_rising(&scenario->workloads[i], step)) {
+        const struct workload_config *it = &scenario->workloads[i];
+        if (is_ramp_rising(it, step) || (overlaps(step, it->from, it->until) && is_burst(scenario, it))) {
             return false;
         }
     }
@@ -399,13 +421,30 @@ struct backlog_growth backlogs_find_growth(struct backlogs *backlogs, bool is_fu
     return (struct backlog_growth){.words = {""}};
 }
 
-double backlogs_last_level(const struct backlogs *backlogs, const struct backlog_growth *growth) {
-    assert(growth->words.text[0] != '\0');
-    const struct gauge *gauge = &backlogs->gauges[growth->kind][growth->index];
-    const uint32_t count = backlogs->looks / QUARTERS;
+static double mean_level(const struct gauge *gauge, uint32_t first, uint32_t count) {
     double level = 0;
-    for (uint32_t look = backlogs->looks - count; look < backlogs->looks; look++) {
+    for (uint32_t look = first; look < first + count; look++) {
         level += gauge->levels[look] / count;
     }
     return level;
+}
+
+double backlogs_last_level(const struct backlogs *backlogs, const struct backlog_growth *growth) {
+    assert(growth->words.text[0] != '\0');
+    const uint32_t count = backlogs->looks / QUARTERS;
+    return mean_level(&backlogs->gauges[growth->kind][growth->index], backlogs->looks - count, count);
+}
+
+bool backlogs_have_risen(const struct backlogs *backlogs) {
+    const uint32_t count = backlogs->looks / QUARTERS;
+    for (uint32_t kind = 0; kind < GAUGE_KIND_COUNT; kind++) {
+        for (uint32_t i = 0; i < backlogs->counts[kind]; i++) {
+            const double early = mean_level(&backlogs->gauges[kind][i], 0, count);
+            const double late = mean_level(&backlogs->gauges[kind][i], backlogs->looks - count, count);
+            if (late - early >= fmax(least_growth, sqrt(early))) {
+                return true;
+            }
+        }
+    }
+    return false;
 }

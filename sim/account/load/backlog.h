@@ -29,5 +29,9 @@ struct backlog_growth backlogs_find_growth(struct backlogs *backlogs, bool is_fu
 /* Call it after that; the run may be gone. The mean, in the last quarter, of a backlog that grows in this run or in
  * another one of its scenario. */
 double backlogs_last_level(const struct backlogs *backlogs, const struct backlog_growth *growth);
+/* Likewise. Whether any backlog is clearly longer in the last quarter than in the first, whatever the reason is. */
+bool backlogs_have_risen(const struct backlogs *backlogs);
+
+sim_time backlogs_end(const struct scenario *scenario); /* of the load under which they are watched */
 
 #endif

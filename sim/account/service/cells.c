@@ -1,9 +1,25 @@
 #include "sim/account/service/cells.h"
 
+void unserved_add(struct unserved_requests *sum, struct unserved_requests more) {
+    if (more.count == 0) {
+        return;
+    }
+    if (sum->count == 0 || more.first < sum->first) {
+        sum->first = more.first;
+    }
+    if (more.last > sum->last) {
+        sum->last = more.last;
+    }
+    sum->count += more.count;
+    sum->waited += more.waited;
+}
+
 void cell_add(struct cell *sum, const struct cell *more) {
     sum->asked += more->asked;
     sum->failed += more->failed;
     sum->waited += more->waited;
+    sum->held += more->held;
+    unserved_add(&sum->unserved, more->unserved);
     sum->in_outage += more->in_outage;
     sum->failed_in_twin += more->failed_in_twin;
     sum->settled_asked += more->settled_asked;

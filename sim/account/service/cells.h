@@ -14,6 +14,9 @@
 enum { NORMAL_PERIOD = 0, MOST_PERIODS = 1 + MOST_FAULT_PERIODS + MOST_PHASE_PERIODS };
 
 #define NOT_SERVED_SHARE 0.5 /* a region is not served if this share of its requests fails */
+#define MANY_FAILURES 0.05   /* of the requests of a region, or of a kind; a lossy network alone explains less */
+#define CLEARLY_SLOWER 1.2   /* a smaller factor on a time is not worth a word */
+#define PAUSE_S 0.5          /* users hardly notice a shorter stop */
 #define OUTAGE_S 3.0         /* longer than the failover of common settings, and than most clients wait */
 
 enum symptom { SYMPTOM_FAILS, SYMPTOM_SLOW, SYMPTOM_STALE, SYMPTOM_COUNT }; /* of a system that is not normal again */
@@ -21,16 +24,25 @@ enum symptom { SYMPTOM_FAILS, SYMPTOM_SLOW, SYMPTOM_STALE, SYMPTOM_COUNT }; /* o
 /* The longest of some stops (stops.h). */
 struct outage {
     double length_s, from_s;
-    bool is_open; /* no request succeeds after it */
+    bool is_open;     /* no request succeeds after it */
+    uint32_t regions; /* of a long stop of all regions: a bit for each that has an overdue request in its second half */
 };
 enum { OUTAGE_OF_ALL = ACCESS_COUNT, OUTAGE_KINDS }; /* after the outages of reads and of writes */
+
+/* Requests that fail or wait. Unlike the shares of a cell, they are those of all its stretches. */
+struct unserved_requests {
+    double count, waited;
+    sim_time first, last; /* when they begin */
+};
 
 struct cell {
     /* Requests. For a closed load they are seconds of the region's clients, the same for reads and writes, because a
      * blocked client asks for neither. */
     double asked, failed;
-    /* The part of `failed` that succeeded after all: after a long stop or, in a closed load, after a timeout. */
+    /* The part of `failed` that succeeded after all: after a long stop, a partition or, in a closed load, a timeout. */
     double waited;
+    double held; /* the part of `waited` that a partition has held up briefly; it causes no finding */
+    struct unserved_requests unserved;
     double in_outage;                     /* the part of `failed` that a long stop of all regions explains */
     double failed_in_twin;                /* of `asked` */
     double settled_asked, settled_failed; /* those that begin in the second half of the fault, after a failover */
@@ -81,6 +93,7 @@ struct run_cells {
     double stale_at_most; /* as stale_doubt_share gives it */
 };
 
+void unserved_add(struct unserved_requests *sum, struct unserved_requests more);
 void cell_add(struct cell *sum, const struct cell *more); /* its counts; it leaves the times alone */
 double cell_failed_share(const struct cell *cell);        /* 0 without requests */
 /* The counts of these regions, which have a bit each. `kind` is an access, or OUTAGE_OF_ALL for both. */

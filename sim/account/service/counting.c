@@ -54,9 +54,19 @@ static void count_request(const struct noted_request *request, const struct peri
     }
     if (fails) {
         cell->failed += amount;
-        cell->settled_failed += settled;
+        cell->settled_failed += request->is_held ? 0 : settled;
+        cell->held += request->is_held ? amount : 0;
         cell->waited += request->has_failed ? 0 : amount;
         cell->in_outage += request->is_in_outage ? amount : 0;
+    }
+}
+
+static void count_unserved(const struct noted_request *request, const struct period_times *times, struct cell *cell) {
+    const bool belongs = is_within(times->during, request->invoked) || is_blamed(request, times);
+    if (belongs && (request->has_failed || request->has_waited)) {
+        unserved_add(&cell->unserved,
+                     (struct unserved_requests){request->weight, request->has_failed ? 0 : request->weight,
+                                                request->invoked, request->invoked});
     }
 }
 
@@ -87,6 +97,7 @@ static void count_list(const struct request_list *whole, const struct period_tim
     for (const struct noted_request *it = list.items; it < list.items + list.count; it++) {
         if (request_is_counted(it)) {
             count_request(it, times, cell);
+            count_unserved(it, times, cell);
         }
         if (request_is_counted(it) && it->is_closed && other != NULL) {
             count_request(it, times, other);
@@ -114,6 +125,7 @@ static void count_stale(const struct request_list *whole, const struct period_ti
 }
 
 static void assert_sums(const struct cell *cell) {
+    assert(cell->held <= cell->waited);
     assert(cell->waited <= cell->failed);
     assert(cell->in_outage <= cell->failed);
     assert(cell->failed <= cell->asked);

@@ -5,6 +5,7 @@
 #include "sim/account/service/recovery.h"
 #include "sim/account/service/stops.h"
 #include "sim/account/service/stretches.h"
+#include "sim/account/service/waits.h"
 #include "sim/base/memory.h"
 
 #include <math.h>
@@ -43,19 +44,10 @@ static void keep_longer(struct outage *longest, struct outage other) {
     }
 }
 
-/* A few clients of a closed load can be blocked for long, while the others leave no gap between successes. */
-static void mark_blocked(struct run_requests *requests, struct interval fault) {
-    for (uint32_t i = 0; i < CHOICE_MOST_REGIONS * ACCESS_COUNT; i++) {
-        const struct request_list list = request_list_around(&requests->of[i / ACCESS_COUNT][i % ACCESS_COUNT], fault);
-        for (struct noted_request *it = list.items; it < list.items + list.count; it++) {
-            const bool is_blocked = it->is_closed && it->has_timed_out && !it->is_like_twin && !it->has_failed;
-            it->has_waited |= is_blocked && it->completed > fault.from;
-        }
-    }
-}
-
 /* Call it when the requests of the stretch are counted. */
-static void measure_stops(const struct measuring *measuring, struct interval time, struct period_cells *counts) {
+static void measure_stops(const struct measuring *measuring, struct interval during, sim_time next,
+                          struct period_cells *counts) {
+    const struct interval time = {during.from, next};
     for (uint32_t i = 0; i < CHOICE_MOST_REGIONS * ACCESS_COUNT; i++) {
         const uint32_t region = i / ACCESS_COUNT, access = i % ACCESS_COUNT;
         const struct stops *own = &measuring->stops.of_cell[region][access];
@@ -63,14 +55,19 @@ static void measure_stops(const struct measuring *measuring, struct interval tim
         cell->stop = stops_longest(own, time, measuring->end, 0);
         if (cell_failed_share(cell) >= NOT_SERVED_SHARE) {
             const struct outage other = stops_longest(own, time, measuring->end, (uint8_t)(1u << access));
-            cell->is_cut_off = other.length_s < cell->stop.length_s;
-            cell->stop = other;
+            const struct stop *lasting = stops_find_lasting(own, during);
+            const bool is_left_out = lasting != NULL && (lasting->left_out >> access & 1) != 0;
+            const bool is_still_out = other.length_s < cell->stop.length_s; /* since an earlier stretch */
+            cell->is_cut_off = is_left_out || is_still_out;
+        }
+        if (cell->is_cut_off) { /* its last retries belong to its recovery */
+            cell->stop = (struct outage){0};
         }
     }
 }
 
-static void measure_stretch(struct measuring *measuring, const struct fault_times *faults, uint32_t index,
-                            struct period_cells *counts) {
+static struct period_times measure_stretch(struct measuring *measuring, const struct fault_times *faults,
+                                           uint32_t index, struct period_cells *counts) {
     const struct fault_comparison *comparison = measuring->comparison;
     const struct interval during = counted_time(faults, index, comparison->warmup);
     const struct interval after = {faults->stretches[index].until, next_of(faults, index)};
@@ -87,16 +84,33 @@ static void measure_stretch(struct measuring *measuring, const struct fault_time
         times.blamed.until = later(during.until, recovery.until);
     }
     counting_fill(comparison->requests, &times, counts);
-    measure_stops(measuring, (struct interval){during.from, after.until}, counts);
+    measure_stops(measuring, during, after.until, counts);
     measuring->counted_until = during.until;
+    return times;
+}
+
+/* A finding counts the failures of the whole period, including those between its stretches. */
+static void count_all_unserved(const struct run_requests *requests, struct period_times first, struct period_times last,
+                               struct period_cells *period) {
+    const struct period_times times = {period->time, {first.blamed.from, last.blamed.until}, last.next};
+    struct period_cells *whole = memory_new(1, sizeof *whole);
+    counting_fill(requests, &times, whole);
+    for (uint32_t i = 0; i < CHOICE_MOST_REGIONS * ACCESS_COUNT; i++) {
+        period->cells[i / ACCESS_COUNT][i % ACCESS_COUNT].unserved =
+            whole->cells[i / ACCESS_COUNT][i % ACCESS_COUNT].unserved;
+    }
+    period->others.unserved = whole->others.unserved;
+    free(whole);
 }
 
 static void measure_period(struct measuring *measuring, const struct fault_times *faults, struct period_cells *period) {
     const sim_time warmup = measuring->comparison->warmup;
     const uint32_t last = faults->count - 1;
     struct period_cells *counts = memory_new(faults->count, sizeof *counts);
-    for (uint32_t i = 0; i <= last; i++) {
-        measure_stretch(measuring, faults, i, &counts[i]);
+    const struct period_times first_times = measure_stretch(measuring, faults, 0, &counts[0]);
+    struct period_times last_times = first_times;
+    for (uint32_t i = 1; i <= last; i++) {
+        last_times = measure_stretch(measuring, faults, i, &counts[i]);
     }
     *period =
         (struct period_cells){.has_happened = true,
@@ -105,6 +119,9 @@ static void measure_period(struct measuring *measuring, const struct fault_times
                               .late_failures = counts[last].late_failures};
     memcpy(period->lasting, counts[last].lasting, sizeof period->lasting);
     stretches_merge(counts, faults->count, period);
+    if (last > 0) {
+        count_all_unserved(measuring->comparison->requests, first_times, last_times, period);
+    }
     for (uint32_t i = 0; i < CHOICE_MOST_REGIONS * ACCESS_COUNT; i++) {
         struct cell *cell = &period->cells[i / ACCESS_COUNT][i % ACCESS_COUNT];
         for (const struct period_cells *it = counts; it <= &counts[last]; it++) {
@@ -133,9 +150,7 @@ void faults_measure(const struct fault_comparison *comparison, const struct faul
     }
     pairs_compare(comparison->requests, comparison->has_twin ? comparison->normal : NULL, &periods[NORMAL_PERIOD]);
     stops_find(comparison->requests, &faults, &measuring.stops);
-    for (uint32_t i = 0; i < faults.count; i++) {
-        mark_blocked(comparison->requests, faults.items[i]);
-    }
+    waits_mark(comparison->requests, &measuring.stops, &faults, &comparison->cuts);
     usual_service_measure(comparison->normal, comparison->has_twin, &measuring.usual);
     for (uint32_t i = 0; i < count; i++) {
         if (times[i].count > 0) {

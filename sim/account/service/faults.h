@@ -13,10 +13,11 @@ struct fault_times {
 };
 
 struct fault_comparison {
-    struct run_requests *requests;     /* they get the marks of pairs.h and stops.h */
+    struct run_requests *requests;     /* they get the marks of pairs.h, stops.h and waits.h */
     const struct run_requests *normal; /* those of the twin, or else those before the first fault */
     bool has_twin;
     sim_time warmup, progress_limit;
+    struct intervals cuts; /* the times of the partitions that heal */
 };
 
 /* periods[NORMAL_PERIOD] must be set. This sets the next `count` periods, as far as requests tell. */

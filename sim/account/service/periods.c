@@ -344,6 +344,10 @@ struct period_words periods_describe(const struct scenario *scenario, const stru
                                  .spares_clients = spares};
 }
 
+bool period_shows_worst(const struct period_words *words) {
+    return words->has_stretches && strcmp(words->span.text, words->during.text) == 0;
+}
+
 struct phrase periods_after_words(const struct scenario *scenario, const struct fault_periods *periods, uint32_t index,
                                   sim_time at) {
     if (index >= periods->count) {

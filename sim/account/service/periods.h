@@ -49,5 +49,6 @@ struct period_words {
 };
 struct period_words periods_describe(const struct scenario *scenario, const struct fault_periods *periods,
                                      uint32_t index);
+bool period_shows_worst(const struct period_words *words); /* its cells may leave out its milder stretches */
 
 #endif

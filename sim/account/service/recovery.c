@@ -10,8 +10,7 @@
 #include <math.h>
 #include <stdlib.h>
 
-#define SLOWER 1.2                   /* a smaller factor on a time is not worth a word */
-#define LEAST_SLOWER SIM_MILLISECOND /* nor is a smaller difference */
+#define LEAST_SLOWER SIM_MILLISECOND /* a smaller difference is not worth a word */
 #define OLDER SIM_SECOND             /* a value that is this much older than any without a fault is no chance */
 /* The share of suspects must double to be worth a word, but by at least, and at most, this much. */
 #define LEAST_RISE 0.02
@@ -36,7 +35,7 @@ static bool is_tested(const struct noted_request *request, const struct recovery
 
 static bool is_suspect(const struct noted_request *request, const struct recovery_test *test) {
     if (test->limit == SIM_NEVER) {
-        return request->has_waited;
+        return request->is_stalled || (request->has_waited && !request->is_held);
     }
     if (request->is_like_twin) {
         return false;
@@ -183,7 +182,7 @@ static void add_cell_tests(const struct request_list *normal, bool is_twin, bool
     for (size_t i = 0; i < sizeof permilles / sizeof permilles[0]; i++) {
         sim_time limit = SIM_NEVER;
         if (count > 0) {
-            limit = (sim_time)(SLOWER * (double)times[quantile_rank(count, permilles[i]) - 1]) + LEAST_SLOWER;
+            limit = (sim_time)(CLEARLY_SLOWER * (double)times[quantile_rank(count, permilles[i]) - 1]) + LEAST_SLOWER;
         }
         *tests++ = new_test(normal, is_twin, (struct recovery_test){.symptom = SYMPTOM_SLOW, .limit = limit});
     }

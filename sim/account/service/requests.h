@@ -27,9 +27,11 @@ struct noted_request {
     bool is_like_twin; /* it is no later, and no staler, than the same request in the twin */
     sim_time due;      /* when it succeeds in the twin; SIM_NEVER: it does not */
 
-    /* faults.h and stops.h set these. */
-    bool has_waited;   /* it does not fail, but a stop of OUTAGE_S holds it up, or it blocks a closed load */
+    /* stops.h and waits.h set these. */
+    bool is_stalled;   /* it is in flight during a stop of OUTAGE_S, and does not fail */
     bool is_in_outage; /* that stop, or the one in which it fails, is one of all regions */
+    bool has_waited;   /* it does not fail, but it was not served during a fault */
+    bool is_held;      /* it has waited only for a partition to heal, and for less than OUTAGE_S */
     uint8_t left_out;  /* a bit for each kind of outage that it cannot begin, because only its region is not served */
 };
 
@@ -51,6 +53,11 @@ struct run_requests {
 /* Only stops count the requests that are open and do not hang. */
 static inline bool request_is_counted(const struct noted_request *request) {
     return !request->is_open || request->hangs;
+}
+
+/* Whether it fails, or succeeds later than in the twin. It needs the marks of pairs.h. */
+static inline bool request_is_overdue(const struct noted_request *request) {
+    return request->due != SIM_NEVER && (request->has_failed || request->completed > request->due);
 }
 
 void request_list_add(struct request_list *list, const struct noted_request *request);

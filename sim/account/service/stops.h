@@ -14,6 +14,7 @@ struct stop {
     sim_time last_success, next_success; /* before and after it; 0 and SIM_NEVER: there is none */
     bool has_failure;
     uint8_t left_out; /* as in struct noted_request */
+    uint32_t regions; /* as in struct outage */
 };
 
 struct stops {
@@ -27,10 +28,14 @@ struct run_stops {
 };
 
 /* Finds the stops of a run whose faults last for these times, and marks the requests that they hold up. If a region is
- * not served until the end of a fault while another one is, its requests begin no stop of all regions. Otherwise every
- * gap between two successes of the others would be one. */
+ * not served until the end of a fault while another one is, its requests begin no stop of all regions until it has
+ * recovered. Otherwise every gap between two successes of the others would be one. */
 void stops_find(struct run_requests *requests, const struct intervals *faults, struct run_stops *stops);
 void stops_free(struct run_stops *stops);
+
+/* The stop that leaves a cell without a success in the second half of the fault; NULL: there is none. A cell with few
+ * requests can have none by chance, so a request must also fail, or be held up for long. */
+struct stop *stops_find_lasting(const struct stops *stops, struct interval fault);
 
 /* The longest stop that lasts in this time. It is measured to its own end, but not from before this time, nor beyond
  * the `end` of the run. Stops with a bit of `left_out` do not count. */

@@ -166,16 +166,32 @@ static void find_touched(const struct run *run, struct table_measuring *measurin
     free(states);
 }
 
+static struct intervals find_cuts(const struct run *run) {
+    struct intervals cuts = {0};
+    for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
+        const struct fault_occurrence *it = cluster_occurrence(run->cluster, i);
+        if (fault_does(run, it, HARM_PARTITION) && it->start < it->end && it->end < run->ended) {
+            intervals_add(&cuts, it->start, it->end);
+        }
+    }
+    return cuts;
+}
+
 static void measure_faults(const struct run *run, struct table_measuring *measuring) {
     const struct fault_periods *plan = &measuring->periods;
-    const struct fault_comparison comparison = {&measuring->own, &measuring->normal, measuring->has_twin,
-                                                run->scenario->warmup, run_progress_limit(run->scenario)};
+    struct fault_comparison comparison = {&measuring->own,
+                                          &measuring->normal,
+                                          measuring->has_twin,
+                                          run->scenario->warmup,
+                                          run_progress_limit(run->scenario),
+                                          find_cuts(run)};
     struct fault_times times[MOST_FAULT_PERIODS];
     for (uint32_t i = 0; i < plan->count; i++) {
         times[i].stretches = stretches_find(run, plan, i, &times[i].count);
         times[i].next = i + 1 < plan->count ? earlier(plan->items[i + 1].from, run->ended) : run->ended;
     }
     faults_measure(&comparison, times, plan->count, measuring->cells->periods);
+    intervals_free(&comparison.cuts);
     for (uint32_t i = 0; i < plan->count; i++) {
         struct period_cells *period = &measuring->cells->periods[1 + i];
         if (period->has_happened) {
@@ -237,18 +253,36 @@ static void measure_without_twin(const struct run *run, struct table_measuring *
     measure_normal(run, measuring->periods.phase_count > 0 ? &measuring->own : &measuring->normal, until, measuring);
 }
 
-void table_end(struct table_measuring *measuring, const struct run *run, struct run_requests *kept) {
-    struct run_cells *cells = measuring->cells;
-    const uint32_t count = measuring->periods.count;
+void table_take_run(struct table_measuring *measuring, const struct run *run) {
     requests_end(measuring->collector, &measuring->own);
+    measuring->collector = NULL;
+    measuring->cells->overall = count_failures(run, &measuring->own, run->ended);
+}
+
+bool table_has_calm_start(const struct table_measuring *measuring, const struct run *run) {
+    assert(measuring->collector == NULL && measuring->periods.count > 0);
+    const struct interval calm = normal_time(run, measuring->periods.items[0].from);
+    for (uint32_t i = 0; i < CHOICE_MOST_REGIONS * ACCESS_COUNT; i++) {
+        const struct request_list list =
+            request_list_around(&measuring->own.of[i / ACCESS_COUNT][i % ACCESS_COUNT], calm);
+        for (uint32_t k = 0; k < list.count; k++) {
+            if (list.items[k].invoked >= calm.from && list.items[k].completed < calm.until) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+void table_end(struct table_measuring *measuring, const struct run *run, struct run_requests *kept) {
+    const uint32_t count = measuring->periods.count;
+    assert(measuring->collector == NULL);
     if (count == 0) {
         measure_normal(run, &measuring->own, run->ended, measuring);
-        cells->overall = cells->without_faults;
     } else {
         if (!measuring->has_twin) {
             measure_without_twin(run, measuring);
         }
-        cells->overall = count_failures(run, &measuring->own, run->ended);
         measure_faults(run, measuring);
     }
     if (count > 0 && measuring->is_compared) {
@@ -274,5 +308,7 @@ void table_abandon(struct table_measuring *measuring) {
 void cells_of_finished(const struct run *run, const struct choice_setting *setting, struct run_cells *cells,
                        struct run_requests *requests) {
     assert(!run->options.is_lean);
-    table_end(table_begin(run, setting, false, cells), run, requests);
+    struct table_measuring *measuring = table_begin(run, setting, false, cells);
+    table_take_run(measuring, run);
+    table_end(measuring, run, requests);
 }

@@ -15,10 +15,15 @@ void table_take_twin(struct table_measuring *measuring, const struct run *twin, 
 /* Only the end of a run shows which writes are lost. `run` is a copy that has ended after this period of faults. */
 void table_take_damage(struct table_measuring *measuring, const struct run *run, uint32_t period);
 
-/* Call it after the run's conclusion. It frees `measuring`. `kept` gets the requests of the cells, for requests_free,
+/* Call it after the run's conclusion. It sets `overall` of the cells. The twin may still follow. */
+void table_take_run(struct table_measuring *measuring, const struct run *run);
+/* After that: whether any request begins and ends before the first fault. */
+bool table_has_calm_start(const struct table_measuring *measuring, const struct run *run);
+
+/* Call it last. It frees `measuring`. `kept` gets the requests of the cells, for requests_free,
  * and may be NULL. */
 void table_end(struct table_measuring *measuring, const struct run *run, struct run_requests *kept);
-void table_abandon(struct table_measuring *measuring); /* in place of table_end */
+void table_abandon(struct table_measuring *measuring); /* in place of table_take_run and table_end */
 
 /* The cells of a finished run that is not lean, without a twin. `requests` is as `kept` above. */
 void cells_of_finished(const struct run *run, const struct choice_setting *setting, struct run_cells *cells,

@@ -14,11 +14,14 @@ static const struct {
      "The latency of the requests that succeed. Half of them take at most the median, and 99% at most the p99."},
     {"fail", "fails", "The share of the requests that do not succeed within their deadline, including their retries."},
     {"wait", "waits",
-     "The share of the requests that are in flight during a stop of 3 s or more. They count as failed, even if they "
-     "succeed later."},
-    {"not served", "served", "At least half of a region's reads, or of its writes, fail or wait."},
+     "The share of the requests that a partition holds up until it heals, or that meet a fault and a stop of 3 s or "
+     "more. They count as failed, even if they succeed later."},
+    {"not served", "served",
+     "In a cell: every request fails or waits. In a finding: at least half of a region's reads, or of its writes, do."},
     {"stale", "", "The share of the reads that miss a write which was acknowledged before they began."},
-    {"up to", "", "Below a share of stale reads: the age of the oldest write that a read missed."},
+    {"up to", "",
+     "Below a share of stale reads: the age of the oldest write that a read missed. Below a stop: that of the worst "
+     "seed, if it is at least 0.5 s and twice the median."},
     {"only after", "", "Reads are stale only in the recovery, after the fault has ended."},
     {"never", "", "No read can be stale: the model guarantees linearizable reads under these faults."},
     {"none seen", "", "These runs had no stale read, but the model does not guarantee that."},

@@ -479,7 +479,7 @@ const struct command command_gameday = {
              "10 s, each system loses a node, sends messages late, or is slow or paused. A\n"
              "minute later, operations have to succeed again. If they do not, that is a\n"
              "collapse, and gameday writes a scenario file that reproduces it. The scenario's\n"
-             "own expectations are not judged then.\n"
+             "own expectations are not judged then, but its findings without faults are.\n"
              "\n"
              "If the scenario has guesses, gameday tries their ranges, and says which values\n"
              "change the verdict.\n",

@@ -6,6 +6,7 @@
 #include "sim/command/base/stopped.h"
 #include "sim/command/hunt/why_settings.h"
 #include "sim/command/report/report.h"
+#include "sim/command/report/report_findings.h"
 #include "sim/command/report/report_guesses.h"
 #include "sim/format/json_write.h"
 #include "sim/host/stop.h"
@@ -14,6 +15,7 @@
 
 #include <inttypes.h>
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
 static const char *share_words(char text[32], double share) {
@@ -34,7 +36,7 @@ static void print_cases(const struct recovery *recovery, uint64_t seeds) {
                i == 0               ? ""
                : one->collapsed > 0 ? "collapses"
                                     : "recovers",
-               width, one->words, share_words(during, one->during), share_words(after, one->after));
+               width, one->words, share_words(during, one->served), share_words(after, one->after));
         if (one->goal > 0) {
             printf(" of %s", recovery->goals[one->goal].metric);
         }
@@ -79,11 +81,22 @@ static bool has_retries(const struct scenario *scenario) {
     return has;
 }
 
-static void print_recovery(const struct scenario *scenario, const struct recovery *recovery, uint64_t seeds) {
+static void print_steady(const struct findings *steady) {
+    if (steady->count > findings_count(steady, FINDING_NOTE)) {
+        printf("\nSteady state\n  %s  without faults\n",
+               findings_count(steady, FINDING_FAILURE) > 0 ? "breaks" : "holds ");
+        report_finding_lines(steady, 10, stdout);
+        printf("\n");
+    }
+}
+
+static void print_recovery(const struct scenario *scenario, const struct recovery *recovery,
+                           const struct findings *steady, uint64_t seeds) {
     struct text words = {0};
     char share[32];
     printf("%s\n", scenario->title);
     printf("Not checked: expectations and claims, which `run` and `hunt` judge. This only asks whether it recovers.\n");
+    print_steady(steady);
     if (!recovery->is_steady) {
         text_add(&words,
                  "Without any fault, %s of the operations succeed in the long run, so faults would prove nothing. "
@@ -93,15 +106,18 @@ static void print_recovery(const struct scenario *scenario, const struct recover
         text_free(&words);
         return;
     }
-    text_add(&words,
-             "The scenario has no faults, so gameday injects some into each system, for %d s each. The table shows %s "
-             "during the fault and %d s afterwards. Less than %s afterwards is a collapse.",
-             (int)(RECOVERY_FAULT_TIME / SIM_SECOND), recovery->goals[0].metric, (int)(RECOVERY_WAIT / SIM_SECOND),
-             share_words(share, recovery->goals[0].least));
+    text_add(
+        &words,
+        "The scenario has no faults, so gameday injects some into each system, for %d s each. The table shows "
+        "the requests that are served during the fault, and %s %d s afterwards. Less than %s afterwards is a collapse.",
+        (int)(RECOVERY_FAULT_TIME / SIM_SECOND), recovery->goals[0].metric, (int)(RECOVERY_WAIT / SIM_SECOND),
+        share_words(share, recovery->goals[0].least));
     report_wrapped(stdout, words.bytes, 0, 0);
     print_cases(recovery, seeds);
     print_unused(scenario, recovery);
-    if (recovery_worst(scenario, recovery) == NULL) {
+    if (findings_count(steady, FINDING_FAILURE) > 0) {
+        printf("\nIt fails without faults, so these runs do not show that it recovers.\n");
+    } else if (recovery_worst(scenario, recovery) == NULL) {
         printf("\n%s recovers from each of these faults, with %" PRIu64 " seed%s.\n",
                scenario->guess_count > 0 ? "With the guessed values, it" : "It", seeds, seeds == 1 ? "" : "s each");
         if (!setting_search_applies(scenario)) {
@@ -116,8 +132,8 @@ static void print_recovery(const struct scenario *scenario, const struct recover
     text_free(&words);
 }
 
-static void print_json(const struct scenario *scenario, const struct recovery *recovery, uint64_t seeds,
-                       const struct guess_search *guesses) {
+static void print_json(const struct scenario *scenario, const struct recovery *recovery, const struct findings *steady,
+                       uint64_t seeds, const struct guess_search *guesses) {
     struct json_writer json = {.file = stdout};
     json_begin_object(&json, NULL);
     json_put_count(&json, "schema", 1);
@@ -134,11 +150,13 @@ static void print_json(const struct scenario *scenario, const struct recovery *r
         json_put_count(&json, "collapsed", one->collapsed);
         json_put_seed(&json, "seed", one->seed);
         json_put_string(&json, "metric", recovery->goals[one->goal].metric);
+        json_put_number(&json, "served", one->served < 0 ? NAN : one->served);
         json_put_number(&json, "during", one->during < 0 ? NAN : one->during);
         json_put_number(&json, "after", one->after < 0 ? NAN : one->after);
         json_end(&json);
     }
     json_end(&json);
+    findings_put(steady, &json);
     json_begin_array(&json, "unused_systems");
     for (uint32_t i = 0; i < scenario->system_count; i++) {
         if (is_unused(scenario, recovery, i)) {
@@ -215,6 +233,7 @@ enum exit_status gameday_recovery(const struct scenario *scenario, const struct 
                                   const struct invocation *line) {
     bool json = option_given(line, "--json");
     stop_watch();
+    struct findings *steady = gameday_steady_findings(scenario, options);
     struct recovery recovery = recovery_run(scenario, built_in_models(), options);
     bool is_complete = stop_signal() == 0;
     struct guess_search guesses =
@@ -223,6 +242,9 @@ enum exit_status gameday_recovery(const struct scenario *scenario, const struct 
     bool is_sure = recovery.is_steady && !guess_search_doubts(scenario, &guesses);
     bool has_collapsed = recovery_worst(scenario, &recovery) != NULL;
     enum exit_status status = has_collapsed ? EXIT_BROKE : is_sure ? EXIT_HELD : EXIT_INCONCLUSIVE;
+    if (findings_count(steady, FINDING_FAILURE) > 0) {
+        status = EXIT_BROKE;
+    }
     progress_clear();
     if (!is_complete) {
         stopped_tell("stopped before all faults were tried");
@@ -232,9 +254,9 @@ enum exit_status gameday_recovery(const struct scenario *scenario, const struct 
         status = EXIT_OWN_FAULT;
     } else {
         if (json) {
-            print_json(scenario, &recovery, options->last - options->first + 1, &guesses);
+            print_json(scenario, &recovery, steady, options->last - options->first + 1, &guesses);
         } else {
-            print_recovery(scenario, &recovery, options->last - options->first + 1);
+            print_recovery(scenario, &recovery, steady, options->last - options->first + 1);
             report_guess_search(scenario, &guesses, line);
         }
         if (has_collapsed && (option_given(line, "--out") || !json) && !write_collapse(scenario, &recovery, line)) {
@@ -243,6 +265,7 @@ enum exit_status gameday_recovery(const struct scenario *scenario, const struct 
     }
     guess_search_free(&guesses);
     recovery_free(&recovery);
+    free(steady);
     stop_as(stopped);
     return status;
 }

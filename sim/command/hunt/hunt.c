@@ -327,7 +327,7 @@ static enum exit_status report(const struct hunt_options *options, const struct 
         if (written->count > 0) {
             tell_replay(options->given, arguments);
         }
-        report_last_line(verdict, findings_count(findings, FINDING_WARNING),
+        report_last_line(verdict, findings_count_warnings(findings),
                          phrase_of(" · %s run%s", phrase_count((double)runs).text, runs == 1 ? "" : "s").text, stdout);
     }
     free(findings);

@@ -188,7 +188,7 @@ static void print_last_line(const struct answer *answer) {
         rest = phrase_of("%s · %u changes tried", rest.text, search->tried);
     }
     report_last_line(answer->fails ? VERDICT_VIOLATED : VERDICT_HOLDS,
-                     findings_count(&search->goal.account.findings, FINDING_WARNING), rest.text, stdout);
+                     findings_count_warnings(&search->goal.account.findings), rest.text, stdout);
 }
 
 static void print_answer(const struct answer *answer, const struct invocation *line) {

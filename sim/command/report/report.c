@@ -370,7 +370,7 @@ static void report_wanted(const struct run *run, const struct report_style *styl
     for (uint32_t i = 0; style->metrics != NULL && style->metrics[i] != NULL; i++) {
         char text[NUMBER_BYTES];
         if (i == 0) {
-            report_heading(style, to, "Metrics");
+            report_heading(style, to, "Metrics of the whole run");
         }
         fprintf(to, "  %-35s %s%s\n", style->metrics[i], value_in(run, style->metrics[i], all, text, sizeof text),
                 metric_is_per_million(style->metrics[i]) ? " per million" : "");
@@ -383,17 +383,11 @@ static void report_others(const struct run *run, const struct report_style *styl
                                               "messages.reordered",    "messages.waiting",
                                               "messages.delivery.p50", "messages.delivery.p99",
                                               "messages.delivery.max", NULL};
-    static const char *const others[] = {"election.count",
-                                         "election.time.max",
-                                         "read.stale.share",
-                                         "write.lost",
-                                         "convergence.time",
-                                         "messages_per_op",
-                                         "cost.per_million_ops",
-                                         "detection.time.max",
-                                         "detection.all.time.max",
-                                         "detection.false",
-                                         NULL};
+    static const char *const others[] = {"election.count",     "election.time.max",
+                                         "write.lost",         "convergence.time",
+                                         "messages_per_op",    "cost.per_million_ops",
+                                         "detection.time.max", "detection.all.time.max",
+                                         "detection.false",    NULL};
     static const char *const of_outages[] = {"outage.count", "outage.longest", NULL};
     static const char *const of_given[] = {
         "ids.doubled", "ids.late.share",   "ids.late.max",        "ids.missing.share", "ids.far.share",
@@ -405,9 +399,11 @@ static void report_others(const struct run *run, const struct report_style *styl
     report_metrics(run, style, "Messages", of_messages, true, to);
     report_metrics(run, style, "Ids and rate limits", of_given, true, to);
     report_metrics(run, style, "Sets", of_sets, true, to);
-    report_metrics(run, style, "Outages: no kind of operation succeeded", of_outages, true, to);
+    if (run->scenario->fault_count == 0) { /* the table has the stops of faults */
+        report_metrics(run, style, "Outages: no kind of operation succeeded", of_outages, true, to);
+    }
     report_cores(run, style, to);
-    report_metrics(run, style, "Other measures", others, false, to);
+    report_metrics(run, style, "Other measures of the whole run", others, false, to);
     report_own(run, style, measures_find_window(run->measures, "all"), to);
 }
 
@@ -578,6 +574,20 @@ void report_checks(const struct run *run, const struct report_style *style, FILE
     }
 }
 
+/* Whether the table of service says the same by period and region. It lacks single workloads and endpoints. */
+static bool is_in_table(const struct run *run, const char *metric) {
+    const struct phrase first = phrase_of("%.*s", (int)strcspn(metric, "."), metric);
+    if (strstr(metric, "outage.") != NULL || text_has_word("mtbf mttr availability nines", metric)) {
+        return run->scenario->fault_count > 0;
+    }
+    if (!text_has_word("read write load post request side majority minority", first.text)) {
+        return false;
+    }
+    const char *rest = metric + strlen(first.text);
+    return strstr(rest, ".latency.") != NULL || strstr(rest, ".stale") != NULL ||
+           strstr(rest, ".availability") != NULL || strstr(rest, ".nines") != NULL;
+}
+
 /* Prints the cells and the metrics that --set has changed. */
 static void report_comparison(const struct run *run, const struct report_style *style, FILE *to) {
     static const char *const sides[] = {"unchanged", "changed"};
@@ -593,13 +603,16 @@ static void report_comparison(const struct run *run, const struct report_style *
     choice_add_account(after, run->seed, style->account);
     choice_pool(choice, run->seed);
     report_heading(style, to, "Effect of the change");
-    if (report_has_service(choice)) {
+    const bool has_table = report_has_service(choice);
+    if (has_table) {
         report_differences(choice, to);
-        fprintf(to, "\n");
     }
     choice_free(choice);
-    moved_metrics_find(style->unchanged, run, &moved);
-    report_moved(&moved, sides, to);
+    moved_metrics_find(style->unchanged, run, is_in_table, &moved);
+    if (moved.count > 0 || !has_table) {
+        fprintf(to, "%s", has_table ? "\n" : "");
+        report_moved(&moved, sides, to);
+    }
 }
 
 /* All tables, for the verbose report. */
@@ -715,7 +728,7 @@ static void print_next(const struct run *run, const struct findings *findings, c
 
 void report_end(const struct run *run, const struct findings *findings, const char *replay, FILE *to) {
     const bool is_as_expected = run->verdict == VERDICT_HOLDS && has_violation(run);
-    const uint32_t warnings = findings_count(findings, FINDING_WARNING);
+    const uint32_t warnings = findings_count_warnings(findings);
     const struct phrase trace = phrase_of(" · trace %016llx", (unsigned long long)run->trace_hash);
     print_next(run, findings, replay, to);
     if (is_as_expected) {

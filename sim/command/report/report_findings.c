@@ -21,16 +21,18 @@ static void widen(struct columns *columns, const struct run_finding *finding) {
     columns->name = name > columns->name ? name : columns->name;
 }
 
-static void print_finding(const struct run_finding *finding, uint64_t runs, const char *members,
-                          const struct columns *columns, FILE *to) {
+/* `before` is the finding above it, or NULL. */
+static void print_finding(const struct run_finding *finding, const struct run_finding *before, uint64_t runs,
+                          const char *members, const struct columns *columns, FILE *to) {
     static const char *const colours[FINDING_LEVELS] = {TERMINAL_RED, TERMINAL_YELLOW, TERMINAL_YELLOW, TERMINAL_DIM};
     const bool has_colour = wants_colour(to), fits = (int)strlen(members) <= columns->members;
+    const bool goes_on = before != NULL && finding_shares_entry(before, finding);
     struct text sentence = {0};
     text_add(&sentence, "%s%s", fits ? "" : members, fits ? "" : ": ");
     finding_add_sentence(finding, runs, &sentence);
     fprintf(to, "%*s%s%-*s%s  %-*s  ", columns->indent, "", has_colour ? colours[finding->level] : "", columns->level,
-            finding_level_names[finding->level], has_colour ? TERMINAL_PLAIN : "", columns->name,
-            finding_kinds[finding->kind].name);
+            goes_on ? "" : finding_level_names[finding->level], has_colour ? TERMINAL_PLAIN : "", columns->name,
+            goes_on ? "" : finding_kinds[finding->kind].name);
     size_t column = (size_t)columns->indent + (size_t)columns->level + (size_t)columns->name + 4;
     if (columns->members > 0) {
         fprintf(to, "%-*s  ", columns->members, fits ? members : "");
@@ -46,7 +48,8 @@ static void print_from(const struct findings *findings, uint32_t first, int inde
         widen(&columns, &findings->items[i]);
     }
     for (uint32_t i = first; i < findings->count; i++) {
-        print_finding(&findings->items[i], findings->runs, "", &columns, to);
+        print_finding(&findings->items[i], i > first ? &findings->items[i - 1] : NULL, findings->runs, "", &columns,
+                      to);
     }
     if (findings->is_cut) {
         fprintf(to, "%*sand more, which are less serious\n", indent, "");
@@ -64,6 +67,7 @@ static bool says_what_to_change(enum finding_kind kind) {
     switch (kind) {
     case FINDING_FULL:
     case FINDING_LATE_FAULT:
+    case FINDING_FEW_REQUESTS:
     case FINDING_SHORT_TIMEOUT:
     case FINDING_UNPLACED_CLIENTS:
     case FINDING_SPARED_CLIENTS:
@@ -180,7 +184,8 @@ void report_finding_groups(const struct finding_groups *groups, uint32_t pool_co
     }
     for (const struct finding_group *it = groups->items; it < groups->items + groups->count; it++) {
         if (!is_only_named(&it->finding, is_verbose)) {
-            print_finding(&it->finding, it->runs, finding_group_members(it, pool_count).text, &columns, to);
+            print_finding(&it->finding, it > groups->items ? &it[-1].finding : NULL, it->runs,
+                          finding_group_members(it, pool_count).text, &columns, to);
         }
     }
     if (!is_verbose) {

@@ -1,7 +1,5 @@
-/*
- * The latency and availability table in a run's report. For each kind of operation, it has a total, and rows by window,
- * by workload and by client region.
- */
+/* What the table of service pools or leaves out, for the whole run: the slowest requests, and the figures of each
+ * workload, endpoint and kind of operation. */
 #ifndef SIM_COMMAND_REPORT_REPORT_LATENCY_H
 #define SIM_COMMAND_REPORT_REPORT_LATENCY_H
 

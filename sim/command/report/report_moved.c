@@ -11,7 +11,7 @@ void report_moved(const struct moved_metrics *moved, const char *const sides[2],
         return;
     }
     struct table table = {.align = "lrrl"};
-    table_cell(&table, "changed metrics");
+    table_cell(&table, "changed metrics of the whole run");
     table_cell(&table, "%s", sides[0]);
     table_cell(&table, "%s", sides[1]);
     table_end_row(&table);

@@ -1,106 +1,13 @@
 /* The PACELC section of a run's report. */
 #include "sim/command/report/report_pacelc.h"
 
-#include "sim/base/units.h"
+#include "sim/account/account.h"
 #include "sim/command/base/table.h"
 #include "sim/measure/cut_off.h"
 #include "sim/run/pacelc.h"
-#include "sim/run/words/names.h"
 #include "sim/run/words/phrase.h"
 
-#include <string.h>
-
-enum { NUMBER_BYTES = 32, NODES_SHOWN = 4, SIDES_SHOWN = 8 };
-
-static const char *share_of(uint64_t part, uint64_t whole, char *text, size_t size) {
-    if (whole == 0) {
-        return "-";
-    }
-    units_print_share(text, size, (double)part / (double)whole);
-    return text;
-}
-
-/* ---- Sides ---- */
-
-/* "store/1, 2, 3" */
-static void cell_nodes(const struct run *run, struct table *table, const struct partition_side *side) {
-    struct phrase list = {""};
-    for (uint32_t i = 0; i < side->node_count && i < NODES_SHOWN; i++) {
-        const node_id before = i > 0 ? side->nodes[i - 1] : NODE_NONE;
-        list = phrase_of("%s%s", list.text, names_next(run->scenario, before, side->nodes[i]).text);
-    }
-    if (side->node_count > NODES_SHOWN) {
-        list = phrase_of("%s and %u more", list.text, side->node_count - NODES_SHOWN);
-    }
-    table_cell(table, "%s%s", list.text, side->lives ? "" : " (down)");
-}
-
-static void cells_of_side(struct table *table, const struct partition_side *side, const bool *occurs) {
-    char text[NUMBER_BYTES];
-    table_cell(table, "%u%s", side->clients, side->is_by_attempts ? "*" : "");
-    for (int kind = 0; kind < OPERATION_COUNT; kind++) {
-        if (occurs[kind]) {
-            const double share = partition_side_share(side, (uint32_t)kind);
-            table_cell(table, "%s", share < 0 ? "-" : units_print_share(text, sizeof text, share));
-        }
-    }
-    table_cell(table, "%s", share_of(side->stale_reads, side->reads, text, sizeof text));
-    table_end_row(table);
-}
-
-static bool is_shown(const struct partition_side *side, uint32_t system) {
-    return side->system == system && side->node_count > 0;
-}
-
-static void show_sides(const struct run *run, uint32_t system, FILE *to) {
-    struct table table = {0};
-    const struct partition_side *other = measures_side_other(run->measures, system);
-    bool occurs[OPERATION_COUNT] = {false}, has_attempts = false;
-    uint32_t count = measures_side_count(run->measures), shown = 0, left = 0;
-    for (int kind = 0; kind < OPERATION_COUNT; kind++) {
-        occurs[kind] = other->asked[kind] > 0;
-        for (uint32_t i = 0; i < count; i++) {
-            const struct partition_side *side = measures_side(run->measures, i);
-            occurs[kind] = occurs[kind] || (is_shown(side, system) && side->asked[kind] > 0);
-        }
-    }
-    table_cell(&table, "served by the side of");
-    table_cell(&table, "clients");
-    for (int kind = 0; kind < OPERATION_COUNT; kind++) {
-        if (occurs[kind]) {
-            table_cell(&table, "%s", operation_plural((enum operation_kind)kind));
-        }
-    }
-    table_cell(&table, "stale reads");
-    table_end_row(&table);
-    for (uint32_t i = 0; i < count; i++) {
-        const struct partition_side *side = measures_side(run->measures, i);
-        if (!is_shown(side, system) || shown >= SIDES_SHOWN) {
-            left += is_shown(side, system);
-            continue;
-        }
-        shown++;
-        has_attempts = has_attempts || side->is_by_attempts;
-        cell_nodes(run, &table, side);
-        cells_of_side(&table, side, occurs);
-    }
-    if (other->clients > 0) {
-        table_cell(&table, "any, for other clients");
-        cells_of_side(&table, other, occurs);
-    }
-    table_print(&table, 2, to);
-    if (left > 0) {
-        fprintf(to, "  and %u more sides\n", left);
-    }
-    if (has_attempts) {
-        fprintf(to, "  * judged by the requests that reached its nodes\n");
-    }
-    if (other->is_by_time) {
-        fprintf(to, "  Clients wait for their replies, so what is served is a share of their time.\n");
-    }
-}
-
-/* ---- Windows ---- */
+enum { NUMBER_BYTES = 32 };
 
 static void cell_metric(const struct run *run, struct table *table, const struct pacelc *pacelc, const char *metric,
                         const struct window *window) {
@@ -116,18 +23,11 @@ static void cell_metric(const struct run *run, struct table *table, const struct
     }
 }
 
-enum { ROW_READS, ROW_STALE, ROW_LOST, ROW_MESSAGES, ROW_BYTES, ROW_CONVERGENCE, ROW_COUNT };
+enum { ROW_LOST, ROW_MESSAGES, ROW_BYTES, ROW_CONVERGENCE, ROW_COUNT };
 
 static void cell_window(const struct run *run, struct table *table, const struct pacelc *pacelc, int row, int window) {
     const struct pacelc_window *of = &pacelc->windows[window];
-    char text[NUMBER_BYTES];
     switch (row) {
-    case ROW_READS:
-        table_cell(table, "%s", units_print_count(text, sizeof text, (double)of->reads));
-        break;
-    case ROW_STALE:
-        table_cell(table, "%s", share_of(of->stale_reads, of->reads, text, sizeof text));
-        break;
     case ROW_LOST:
         cell_metric(run, table, pacelc, "write.lost", of->window);
         break;
@@ -183,8 +83,7 @@ static void add_levels(struct table *table, const struct pacelc *pacelc) {
 
 /* One column per window, so that the table fits a narrow terminal. */
 static void show_windows(const struct run *run, const struct pacelc *pacelc, FILE *to) {
-    static const char *const labels[ROW_COUNT] = {"reads checked", "stale reads",     "lost writes",
-                                                  "messages/op",   "cross-region/op", "convergence"};
+    static const char *const labels[ROW_COUNT] = {"lost writes", "messages/op", "cross-region/op", "convergence"};
     struct table table = {0};
     for (int row = -1; row < ROW_COUNT; row++) {
         table_cell(&table, "%s", row < 0 ? "" : labels[row]);
@@ -204,6 +103,17 @@ static void show_windows(const struct run *run, const struct pacelc *pacelc, FIL
     table_print(&table, 2, to);
 }
 
+/* The label rests on the time outside the faults, and the table on the twin. The reason takes the table's counts. */
+static struct phrase else_words(const struct run *run, const struct pacelc *pacelc, const struct run_cells *cells) {
+    struct pacelc_evidence evidence = pacelc->evidence;
+    evidence.reads = cells->periods[NORMAL_PERIOD].stale.reads;
+    evidence.stale_reads = cells->periods[NORMAL_PERIOD].stale.stale;
+    const struct pacelc_verdict by_table = pacelc_judge(&evidence);
+    const bool is_alone = pacelc_system(run, 1) == UINT32_MAX; /* the table pools all systems */
+    return phrase_of("%s", is_alone && by_table.otherwise == pacelc->verdict.otherwise ? by_table.else_why
+                                                                                       : pacelc->verdict.else_why);
+}
+
 void report_pacelc(struct run *run, const struct report_style *style, FILE *to) {
     for (uint32_t i = 0; pacelc_system(run, i) != UINT32_MAX; i++) {
         uint32_t system = pacelc_system(run, i);
@@ -218,9 +128,7 @@ void report_pacelc(struct run *run, const struct report_style *style, FILE *to) 
         fprintf(to, "  P  ");
         report_wrapped(to, pacelc->verdict.partition_why, 5, 5);
         fprintf(to, "  E  ");
-        report_wrapped(to, pacelc->verdict.else_why, 5, 5);
-        fprintf(to, "\n");
-        show_sides(run, system, to);
+        report_wrapped(to, else_words(run, pacelc, &style->account->cells).text, 5, 5);
         fprintf(to, "\n");
         show_windows(run, pacelc_with_levels(run, system), to);
     }

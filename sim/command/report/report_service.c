@@ -8,8 +8,8 @@
 #include "sim/study/choice/fan_out_rows.h"
 #include "sim/study/choice/words.h"
 
+#include <math.h>
 #include <stdlib.h>
-#include <string.h>
 
 static void print_heading(const char *text, FILE *to) {
     report_heading(&(struct report_style){.colour = wants_colour(to)}, to, text);
@@ -116,6 +116,17 @@ static void add_lines(struct table *table, const struct choice *choice, const st
         add_cells(table, choice, row, period, access, kind >= ACCESS_COUNT, leading->has_cost);
         line++;
     }
+    const bool has_one_line = !choice_has_access(choice, ACCESS_READ) || !choice_has_access(choice, ACCESS_WRITE);
+    const bool tells_worst = choice_worst_stop(&row->periods[period]).text[0] != '\0' ||
+                             (choice->periods[period].has_stretches && leading->second.text[0] != '\0');
+    if (has_one_line && tells_worst) {
+        table_cell(table, "%s", kinds == ACCESS_COUNT ? leading->second.text : "");
+        for (uint32_t i = 0; i <= count_columns(choice); i++) {
+            table_cell(table, "%s", "");
+        }
+        add_sides(table, choice, row, period, false, leading->has_cost);
+        table_end_row(table);
+    }
 }
 
 /* ---- Feeds ---- */
@@ -156,11 +167,9 @@ void report_service(const struct choice *choice, FILE *to) {
     table_cell(&table, "%s", "");
     add_headings(&table, choice, choice->period_count > 1, choice_has_cost(choice));
     for (uint32_t period = 0; period < choice->period_count; period++) {
-        const struct period_words *words = &choice->periods[period];
-        struct leading leading = {.first = choice_period_name(choice, period), .has_cost = choice_has_cost(choice)};
-        if (period != NORMAL_PERIOD && strcmp(words->span.text, words->during.text) != 0) {
-            leading.second = words->span;
-        }
+        const struct leading leading = {.first = choice_period_name(choice, period),
+                                        .second = choice_period_detail(choice, period),
+                                        .has_cost = choice_has_cost(choice)};
         if (choice->rows[0].periods[period].has_happened) {
             add_lines(&table, choice, &choice->rows[0], period, &leading);
         }
@@ -195,6 +204,7 @@ void report_period(const struct choice *choice, uint32_t period, FILE *to) {
 }
 
 void report_best(const struct choice *choice, FILE *to) {
+    enum { ROOM_FOR_NAMES = 64 }; /* what the questions leave of a line of 100 columns */
     const bool has_colour = wants_colour(to);
     struct table table = {.align = "l"};
     table_cell(&table, "%sBest%s", has_colour ? TERMINAL_BOLD : "", has_colour ? TERMINAL_PLAIN : "");
@@ -208,12 +218,72 @@ void report_best(const struct choice *choice, FILE *to) {
         }
         table_cell(&table, "  %s", best_label(choice, question).text);
         for (uint32_t period = 0; period < choice->period_count && best_is_asked(question, period); period++) {
-            table_cell(&table, "%s", best_answer(choice, question, period).text);
+            table_cell(&table, "%s", best_answer(choice, question, period, ROOM_FOR_NAMES / choice->period_count).text);
         }
         table_end_row(&table);
     }
     fprintf(to, "\n");
     table_print(&table, 0, to);
+}
+
+/* ---- Differences ---- */
+
+struct difference_line {
+    uint32_t row, period;
+    bool is_worse;
+    struct phrase what, before, after;
+};
+
+static void add_difference(struct table *table, const struct choice *choice, const struct difference_line *line) {
+    table_cell(table, "%s", line->is_worse ? "worse" : "better");
+    if (choice->row_count > 2) {
+        table_cell(table, "design %u", line->row + 1);
+    }
+    table_cell(table, "%s", choice_period_name(choice, line->period).text);
+    table_cell(table, "%s", line->what.text);
+    table_cell(table, "%s", line->before.text);
+    table_cell(table, "→");
+    table_cell(table, "%s", line->after.text);
+    table_end_row(table);
+}
+
+/* False if a figure is NAN. */
+static bool differ_clearly(double one, double other, double least) {
+    return fabs(one - other) > least && fmax(one, other) >= CLEARLY_SLOWER * fmin(one, other);
+}
+
+/* The columns after the regions. */
+static void add_side_differences(struct table *table, const struct choice *choice, uint32_t row, uint32_t period) {
+    const double least_stale = 0.001, least_s = 0.1; /* as far as the table prints them */
+    const struct choice_row *first = &choice->rows[0], *own = &choice->rows[row];
+    const struct row_period *before = &first->periods[period], *after = &own->periods[period];
+    if (differ_clearly(before->stale, after->stale, fmin(before->stale, after->stale) > 0 ? least_stale : 0)) {
+        add_difference(table, choice,
+                       &(struct difference_line){row,
+                                                 period,
+                                                 after->stale > before->stale,
+                                                 {"stale"},
+                                                 choice_stale(first, period),
+                                                 choice_stale(own, period)});
+    }
+    if (differ_clearly(before->stop_s, after->stop_s, fmax(least_s, before->stop_spread_s + after->stop_spread_s))) {
+        add_difference(table, choice,
+                       &(struct difference_line){row,
+                                                 period,
+                                                 after->stop_s > before->stop_s,
+                                                 {"stop"},
+                                                 choice_stop(first, period),
+                                                 choice_stop(own, period)});
+    }
+    if (differ_clearly(before->recovery_s, after->recovery_s, PAUSE_S)) {
+        add_difference(table, choice,
+                       &(struct difference_line){row,
+                                                 period,
+                                                 after->recovery_s > before->recovery_s,
+                                                 {"recovery"},
+                                                 choice_recovery(choice, first, period),
+                                                 choice_recovery(choice, own, period)});
+    }
 }
 
 void report_differences(const struct choice *choice, FILE *to) {
@@ -223,18 +293,17 @@ void report_differences(const struct choice *choice, FILE *to) {
     struct table table = {.align = choice->row_count > 2 ? "llllrlr" : "lllrlr"};
     for (const struct cell_difference *it = all; it < all + count && it < all + MOST_SHOWN; it++) {
         const struct phrase where = choice_in_places(&choice->setting, 1u << it->region);
-        table_cell(&table, "%s", it->is_worse ? "worse" : "better");
-        if (choice->row_count > 2) {
-            table_cell(&table, "design %u", it->row + 1);
-        }
-        table_cell(&table, "%s", choice_period_name(choice, it->period).text);
-        table_cell(&table, "%ss%s", choice->setting.nouns[it->access].text, where.text);
-        table_cell(&table, "%s",
-                   choice_cell(choice, &choice->rows[0].periods[it->period].cells[it->region][it->access]).text);
-        table_cell(&table, "→");
-        table_cell(&table, "%s",
-                   choice_cell(choice, &choice->rows[it->row].periods[it->period].cells[it->region][it->access]).text);
-        table_end_row(&table);
+        const struct difference_line line = {
+            it->row,
+            it->period,
+            it->is_worse,
+            phrase_of("%ss%s", choice->setting.nouns[it->access].text, where.text),
+            choice_cell(choice, &choice->rows[0].periods[it->period].cells[it->region][it->access]),
+            choice_cell(choice, &choice->rows[it->row].periods[it->period].cells[it->region][it->access])};
+        add_difference(&table, choice, &line);
+    }
+    for (uint32_t i = choice->period_count; i < choice->row_count * choice->period_count; i++) {
+        add_side_differences(&table, choice, i / choice->period_count, i % choice->period_count);
     }
     table_print(&table, 2, to);
     if (count == 0) {

@@ -223,7 +223,7 @@ static uint32_t add_findings_section(const struct test *test, struct text *out) 
     for (uint32_t i = 0; i < pools.count; i++) {
         lists[i] = pools.items[i].findings;
         names[i] = pools.items[i].name;
-        warnings += findings_count(lists[i], FINDING_WARNING);
+        warnings += findings_count_warnings(lists[i]);
     }
     html_findings(lists, names, pools.count, out);
     free((void *)lists);

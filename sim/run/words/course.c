@@ -83,7 +83,7 @@ static void take_requests(struct course *course, const struct run *run) {
     double requests = 0; /* without those of a final audit, which follows a pause */
     for (uint32_t i = 0; i < history->count; i++) {
         const struct operation *it = &history->operations[i];
-        if (!course_counts(run, it)) {
+        if (it->is_expiry || !measures_is_decided(run->measures, it)) {
             continue;
         }
         struct course_slice *slice = &course->slices[course_slice_at(course, it->invoked)];
@@ -95,10 +95,10 @@ static void take_requests(struct course *course, const struct run *run) {
         if (it->invoked < run->scenario->warmup) {
             first = count;
         } else {
-            *(is_ok ? &course->ok : &course->failed) += 1;
+            *(is_ok ? &course->ok : &course->failed) += feed_sample_weight(it);
             course->rejected +=
                 is_ok && run->scenario->workloads[it->workload].kind == WORKLOAD_API && it->expected != 0;
-            course->failed_at_start += !is_ok && it->invoked < course->started;
+            course->failed_at_start += !is_ok && it->invoked < course->started ? feed_sample_weight(it) : 0;
             if (workload_kinds[run->scenario->workloads[it->workload].kind].start == NULL ||
                 it->offset != PAGE_AUDITED) {
                 requests += feed_sample_weight(it);

@@ -1,7 +1,7 @@
 /* The course of a run as its users saw it, in equal slices of time: plain numbers, which outlive the run.
  *
- * A request counts in the slice in which it began. A request that is still open when the run ends has neither failed
- * nor succeeded, and is left out. */
+ * A request counts in the slice in which it began. As in the table of service, a request that is still open when the
+ * run ends is left out, unless its deadline has passed. */
 #ifndef SIM_RUN_WORDS_COURSE_H
 #define SIM_RUN_WORDS_COURSE_H
 

@@ -184,7 +184,11 @@ static struct set_result try_set(const struct scenario *scenario, const struct g
     one.findings = account->findings;
     one.is_broken = run->verdict == VERDICT_VIOLATED;
     one.has_judged = one.is_broken;
-    one.failed = account->cells.overall.share;
+    one.failed = account->cells.without_faults.share;
+    for (uint32_t i = 1; i < account->cells.period_count; i++) {
+        const struct cell total = cells_total(&account->cells.periods[i]);
+        one.failed = fmax(one.failed, cell_failed_share(&total));
+    }
     const struct run_finding *loss = findings_find(&one.findings, FINDING_WRITES_LOST);
     const bool is_hidden = loss != NULL && loss->detail.text[0] != '\0';
     one.lost_writes = loss != NULL && !is_hidden ? loss->most : 0;
@@ -362,6 +366,22 @@ struct gameday gameday_run(const struct scenario *scenario, const struct gameday
         try_sets(scenario, options, &day.whole, 1, 1, &day.lacks_memory);
     }
     return day;
+}
+
+struct findings *gameday_steady_findings(const struct scenario *scenario, const struct gameday_options *options) {
+    struct findings *findings = memory_new(1, sizeof *findings);
+    struct gameday_set steady = {.is_whole = true};
+    bool lacks_memory;
+    try_sets(scenario, options, &steady, 1, options->last - options->first + 1, &lacks_memory);
+    for (uint32_t i = 0; steady.findings != NULL && i < steady.findings->count; i++) {
+        const struct run_finding *it = &steady.findings->items[i];
+        findings->runs = steady.findings->runs;
+        if (it->kind != FINDING_VIOLATED && it->kind != FINDING_UNDECIDED && it->kind != FINDING_NOT_CHECKED) {
+            findings_pool_one(findings, it);
+        }
+    }
+    free(steady.findings);
+    return findings;
 }
 
 void gameday_free(struct gameday *day) {

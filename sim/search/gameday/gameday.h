@@ -28,7 +28,7 @@ struct gameday_set {
     bool is_undecided;              /* with some seed, some expectation had no verdict */
     bool is_in_turn;                /* `why` happened with the faults at their own times, and not together */
     bool may_hide_loss;             /* with some seed, writes are only seen to be lost if clients stop at a fault */
-    double failed, lost_writes;     /* the share of the requests, and a number; those of the worst seed */
+    double failed, lost_writes;     /* a share of the worst period, and a number; of the worst seed */
     char why[GAMEDAY_DETAIL_BYTES]; /* the first thing that broke, in the run with `seed` */
     uint64_t seed;                  /* the first seed with which something broke */
     /* An expectation without a verdict, or a claim that is violated but excused, and the first seed that had one. */
@@ -57,6 +57,9 @@ struct gameday {
  * with gameday_free. */
 struct gameday gameday_run(const struct scenario *scenario, const struct gameday_options *options);
 void gameday_free(struct gameday *day);
+
+/* The findings of the steady state alone, other than those of checks and expectations. free() them. */
+struct findings *gameday_steady_findings(const struct scenario *scenario, const struct gameday_options *options);
 
 /* The first set that broke, which is one of the smallest; NULL: none did. */
 const struct gameday_set *gameday_first_broken(const struct gameday *day);

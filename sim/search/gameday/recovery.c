@@ -1,5 +1,6 @@
 #include "sim/search/gameday/recovery.h"
 
+#include "sim/account/service/table.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/design/design.h"
@@ -221,7 +222,7 @@ struct trying {
 /* After it, a worker sends one flag for each system, for used_systems_mark. */
 struct finding {
     uint32_t goal;
-    double during, after;
+    double during, after, served;
     char problem[300];
     struct recovery_goal goals[RECOVERY_MOST_GOALS]; /* of a run without a fault */
     uint32_t goal_count;
@@ -271,6 +272,17 @@ static uint32_t find_missed(const struct run *run, const struct recovery *recove
     return 0;
 }
 
+static double find_served_share(const struct run *run) {
+    struct choice_setting *setting = memory_new(1, sizeof *setting);
+    struct run_cells *cells = memory_new(1, sizeof *cells);
+    choice_setting_add(setting, run->scenario);
+    cells_of_finished(run, setting, cells, NULL);
+    const struct cell total = cells_total(&cells->periods[run->scenario->fault_count > 0 ? 1 : NORMAL_PERIOD]);
+    free(cells);
+    free(setting);
+    return total.asked > 0 ? 1 - cell_failed_share(&total) : -1;
+}
+
 static void judge_run(const struct run *run, const struct recovery *recovery, struct finding *finding) {
     bool has_fault = run->scenario->fault_count > 0;
     if (has_fault) {
@@ -279,6 +291,7 @@ static void judge_run(const struct run *run, const struct recovery *recovery, st
         choose_goals(run, finding);
     }
     const char *metric = has_fault ? recovery->goals[finding->goal].metric : finding->goals[0].metric;
+    finding->served = find_served_share(run);
     finding->during = metric[0] != '\0' ? value_in(run, metric, fault_interval(run->scenario)) : -1;
     finding->after = metric[0] != '\0' ? value_in(run, metric, judged_interval(run->scenario)) : -1;
 }
@@ -323,6 +336,7 @@ static void note_finding(struct recovery *recovery, struct recovery_case *one, u
     if (one->kind == RECOVERY_NO_FAULT ? is_lower : is_first) {
         one->seed = seed;
         one->goal = finding->goal;
+        one->served = finding->served;
         one->during = finding->during;
         one->after = finding->after;
     }

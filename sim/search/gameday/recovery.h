@@ -32,6 +32,7 @@ struct recovery_case {
     uint64_t seed;        /* the first seed with a collapse, or the first seed if there was none */
     uint32_t goal;        /* the first goal that this seed missed; 0 if it missed none */
     double during, after; /* availability of that goal with that seed; -1: there were no operations */
+    double served;        /* share of all requests in the fault, as the table of service counts them; -1 likewise */
 };
 
 struct recovery {

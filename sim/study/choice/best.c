@@ -47,14 +47,19 @@ bool best_has_silent_region(const struct choice *choice, const struct choice_row
     return false;
 }
 
+/* It follows from the table, and not from the findings of single seeds. Only what is not simulated has no cell. */
 static bool serves_those_who_ask(const struct choice *choice, const struct choice_row *row, uint32_t period) {
+    const struct row_period *cells = &row->periods[period];
     for (uint32_t i = 0; i < row->findings.count; i++) {
         const struct run_finding *it = &row->findings.items[i];
-        if (finding_kinds[it->kind].denies_service && it->period == period) {
+        if (it->kind == FINDING_KEYS_LOSE_MAJORITY && it->period == period) {
             return false;
         }
     }
-    return choice_worst_failed(choice, &row->periods[period]) < NOT_SERVED_SHARE;
+    if (cells->stop_s >= OUTAGE_S || cells->others_failed >= NOT_SERVED_SHARE) {
+        return false;
+    }
+    return choice_worst_failed(choice, cells) <= MANY_FAILURES;
 }
 
 /* The cell of its slowest region. Its median is NAN if the design does not serve these requests in every region. */
@@ -309,8 +314,22 @@ static bool may_serve_unseen(const struct choice *choice, uint32_t period) {
     return false;
 }
 
-struct phrase best_answer(const struct choice *choice, enum best_question question, uint32_t period) {
+static struct phrase name_designs(const struct choice *choice, uint64_t designs, size_t room) {
+    struct phrase list = {""};
+    for (uint64_t left = designs; left != 0; left &= left - 1) {
+        const uint32_t row = (uint32_t)__builtin_ctzll(left);
+        list = phrase_of("%s%s%u %s", list.text, left != designs ? " · " : "", row + 1, choice_bare_name(choice, row));
+        if (strlen(list.text) > room || strlen(choice_bare_name(choice, row)) > room) {
+            return best_numbers(choice, designs);
+        }
+    }
+    const bool are_some = designs != 0 && (uint32_t)__builtin_popcountll(designs) < choice->row_count;
+    return are_some ? list : best_numbers(choice, designs);
+}
+
+struct phrase best_answer(const struct choice *choice, enum best_question question, uint32_t period, size_t room) {
     const uint64_t designs = best_designs(choice, question, period);
     const bool lacks_evidence = question == BEST_SERVICE && designs == 0 && may_serve_unseen(choice, period);
-    return best_is_unknown(choice, period) || lacks_evidence ? phrase_of("unknown") : best_numbers(choice, designs);
+    return best_is_unknown(choice, period) || lacks_evidence ? phrase_of("unknown")
+                                                             : name_designs(choice, designs, room);
 }

@@ -42,7 +42,8 @@ uint64_t best_ruled_out(const struct choice *choice); /* the designs that a find
 
 /* The name of a design, for a place that shows its number. A search begins its names with theirs. */
 const char *choice_bare_name(const struct choice *choice, uint32_t row);
-/* The numbers of the best designs; "unknown" if the runs cannot tell. */
-struct phrase best_answer(const struct choice *choice, enum best_question question, uint32_t period);
+/* The numbers of the best designs, with their names if that takes at most `room` bytes; "unknown" if the runs cannot
+ * tell. */
+struct phrase best_answer(const struct choice *choice, enum best_question question, uint32_t period, size_t room);
 
 #endif

@@ -422,6 +422,7 @@ static void pool_stops(const struct choice *choice, struct choice_row *row, uint
     }
     for (uint32_t i = 0; i < row->runs; i++) {
         const struct period_cells *one = period_of(row, i, period);
+        pooled->worst_stop_s = fmax(pooled->worst_stop_s, one->stop.length_s);
         pooled->is_stop_open |= one->stop.length_s == pooled->stop_s && one->stop.is_open;
         is_always_down = is_always_down && one->outages[OUTAGE_OF_ALL].is_open;
         for (int kind = 0; kind < OUTAGE_KINDS; kind++) {

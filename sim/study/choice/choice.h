@@ -36,6 +36,7 @@ struct row_period {
     double stale_after; /* while it recovers */
     double lost_writes, split_keys;
     double stop_s, recovery_s;           /* of the worse of the two middle runs */
+    double worst_stop_s;                 /* of any run */
     double stop_spread_s;                /* as in struct row_cell */
     bool is_stop_open;                   /* in that run */
     double pause_s;                      /* the longest of `outages` of reads and writes that has ended */

@@ -167,6 +167,7 @@ static const struct member of_service[] = {
 static const struct member of_period[] = {
     {"touched", MEMBER_FLAG, OF_PERIOD(has_touched)},
     {"worst_region_failed", MEMBER_SHARE, OF_PERIOD(worst_region_failed)},
+    {"worst_stop_s", MEMBER_AMOUNT, OF_PERIOD(worst_stop_s)},
     {"stop_spread_s", MEMBER_AMOUNT, OF_PERIOD(stop_spread_s)},
     {"idle_faults", MEMBER_COUNT, OF_PERIOD(idle_faults)},
     {"lost_writes", MEMBER_AMOUNT, OF_PERIOD(lost_writes)},

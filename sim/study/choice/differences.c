@@ -7,8 +7,9 @@
 #include <math.h>
 #include <stdlib.h>
 
-#define LEAST_FACTOR 1.1    /* on a median */
-#define LEAST_FAILURES 0.05 /* a change in their share */
+#define LEAST_FACTOR 1.1      /* on a median */
+#define LEAST_TAIL_FACTOR 1.5 /* on a p99, which varies more */
+#define LEAST_FAILURES 0.05   /* a change in their share */
 
 /* Positive: `after` is worse; 0: they do not differ enough. Failures come first, because times leave them out. */
 static double measure_change(const struct row_cell *before, const struct row_cell *after) {
@@ -23,6 +24,10 @@ static double measure_change(const struct row_cell *before, const struct row_cel
     }
     if (choice_is_faster(after, before) && before->median_s >= LEAST_FACTOR * after->median_s) {
         return 1 - before->median_s / fmax(after->median_s, 1e-9);
+    }
+    const double low_s = fmin(before->p99_s, after->p99_s), high_s = fmax(before->p99_s, after->p99_s);
+    if (high_s >= LEAST_TAIL_FACTOR * low_s && high_s - low_s > before->p99_spread_s + after->p99_spread_s) {
+        return (LEAST_FACTOR - 1) * (after->p99_s - before->p99_s) / high_s; /* less than that of any median */
     }
     return 0;
 }

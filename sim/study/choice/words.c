@@ -140,6 +140,15 @@ struct phrase choice_period_heading(const struct choice *choice, uint32_t period
         needs_name || words->has_stretches ? phrase_of(" (%s)", needs_name ? name.text : "the worst time").text : "");
 }
 
+struct phrase choice_period_detail(const struct choice *choice, uint32_t period) {
+    const struct period_words *words = &choice->periods[period];
+    if (period != NORMAL_PERIOD && strcmp(words->span.text, words->during.text) != 0) {
+        return words->span;
+    }
+    const bool is_told = strstr(choice_period_name(choice, period).text, "worst time") != NULL;
+    return phrase_of("%s", words->has_stretches && !is_told ? "at the worst time" : "");
+}
+
 bool choice_has_regions(const struct choice_setting *setting) {
     return setting->region_count > 1 || setting->regions[0].name.text[0] != '\0';
 }
@@ -241,8 +250,9 @@ struct phrase choice_method(const struct choice *choice) {
     for (uint32_t i = 1; i < choice->period_count; i++) {
         has_stretches = has_stretches || choice->periods[i].has_stretches;
     }
-    const char *counting =
-        choice_count_faults(choice) > 0 ? "A request also fails if it must wait out a stop of 3 s or more." : "";
+    const char *counting = choice_count_faults(choice) > 0
+                               ? "A request also fails if it must wait out a partition, or a stop of 3 s or more."
+                               : "";
     if (choice->is_closed) {
         counting = "“Wait” is the share of the clients' time in requests that fail or time out.";
     }
@@ -286,6 +296,9 @@ struct phrase choice_failures(const struct choice *choice, const struct row_cell
     if (!(cell->failed > 0)) {
         return (struct phrase){""};
     }
+    if (cell->failed >= 1 && !choice->is_closed && !(cell->waited >= 1)) {
+        return phrase_of("not served");
+    }
     const bool waits = choice->is_closed || 2 * cell->waited > cell->failed;
     return phrase_of("%s%s %s", noise_mark(has_noisy_failures(cell)), brief_share(cell->failed).text,
                      waits ? "wait" : "fail");
@@ -321,8 +334,20 @@ struct phrase choice_cell(const struct choice *choice, const struct row_cell *ce
     return phrase_of("%s%s%s", cell_times(cell).text, failures.text[0] != '\0' ? ", " : "", failures.text);
 }
 
+/* A shorter stop is of the size of a round trip, or of the time between two requests. */
+bool choice_has_stop(const struct row_period *period) {
+    return period->stop_s >= 0.1 || (period->stop_s > 0 && period->is_stop_open);
+}
+
+struct phrase choice_worst_stop(const struct row_period *period) {
+    if (period->worst_stop_s >= PAUSE_S && period->worst_stop_s >= 2 * period->stop_s) {
+        return phrase_of("up to %s", phrase_seconds(period->worst_stop_s).text);
+    }
+    return (struct phrase){""};
+}
+
 static bool has_noisy_stop(const struct row_period *period) {
-    return period->stop_s > 0 && !period->is_stop_open && is_noisy(period->stop_s, period->stop_spread_s);
+    return choice_has_stop(period) && !period->is_stop_open && is_noisy(period->stop_s, period->stop_spread_s);
 }
 
 bool choice_has_noise(const struct choice *choice) {
@@ -409,15 +434,20 @@ struct phrase choice_stop(const struct choice_row *row, uint32_t period) {
     if (!(it->stop_s > 0)) {
         return phrase_of("%s", isnan(it->stop_s) ? "-" : "none");
     }
+    if (!choice_has_stop(it)) {
+        return phrase_of("<0.1 s");
+    }
     return phrase_of("%s%s", it->is_stop_open ? "over " : noise_mark(has_noisy_stop(it)),
                      phrase_seconds(it->stop_s).text);
 }
 
 struct phrase choice_stop_detail(const struct choice *choice, const struct choice_row *row, uint32_t period) {
     const struct row_period *it = &row->periods[period];
-    const double noticeable_s = 0.5; /* as for the note "pause" */
+    if (choice_worst_stop(it).text[0] != '\0') {
+        return choice_worst_stop(it);
+    }
     uint32_t regions = 0, other_regions = 0, kinds = 0;
-    for (uint32_t i = 0; i < choice->setting.region_count * ACCESS_COUNT && it->stop_s >= noticeable_s; i++) {
+    for (uint32_t i = 0; i < choice->setting.region_count * ACCESS_COUNT && it->stop_s >= PAUSE_S; i++) {
         const struct row_cell *cell = &it->cells[i / ACCESS_COUNT][i % ACCESS_COUNT];
         if (2 * cell->stop_s >= it->stop_s) {
             regions |= 1u << i / ACCESS_COUNT;

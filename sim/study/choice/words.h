@@ -21,6 +21,8 @@ struct phrase choice_period_name(const struct choice *choice,
                                  uint32_t period); /* "Tokyo is cut off", "fault at 10 s" */
 struct phrase choice_period_heading(const struct choice *choice,
                                     uint32_t period); /* "While Tokyo is cut off, for 10 s" */
+/* Below its name: "from 10 s to 20 s", "at the worst time"; or "" */
+struct phrase choice_period_detail(const struct choice *choice, uint32_t period);
 struct phrase choice_region_heading(const struct choice *choice, uint32_t region);
 
 /* ---- Cells ---- */
@@ -29,7 +31,7 @@ struct phrase choice_label(const struct choice *choice, const struct choice_row 
 struct phrase choice_time(double time_s);                                              /* "92 ms"; "-" */
 struct phrase choice_times(double median_s, double p99_s);                             /* "92/148 ms", "434 ms/2.5 s" */
 struct phrase choice_failures(const struct choice *choice,
-                              const struct row_cell *cell);                          /* "12% fail", "all wait", "" */
+                              const struct row_cell *cell);                          /* "12% fail", "not served", "" */
 struct phrase choice_cell(const struct choice *choice, const struct row_cell *cell); /* "92/148 ms, 12% fail" */
 struct phrase choice_stale(const struct choice_row *row, uint32_t period);           /* "never", "none", "2.4%" */
 struct phrase choice_oldest(const struct choice_row *row, uint32_t period);          /* "up to 75 ms"; or "" */
@@ -37,8 +39,10 @@ struct phrase choice_recovery(const struct choice *choice, const struct choice_r
 bool choice_is_never_stale(const struct choice_row *row); /* it guarantees that, and no run has refuted it */
 /* By more than the noise of the seeds, and by more than 2%, which one seed can differ by. False if a median is NAN. */
 bool choice_is_faster(const struct row_cell *one, const struct row_cell *other);
-struct phrase choice_stop(const struct choice_row *row, uint32_t period); /* "1.4 s", "over 9 s", "none" */
-/* "writes", "in Tokyo", "writes in Tokyo"; "": the other cells stop for at least half as long. */
+struct phrase choice_stop(const struct choice_row *row, uint32_t period); /* "1.4 s", "over 9 s", "<0.1 s", "none" */
+bool choice_has_stop(const struct row_period *period);            /* it is long enough to be printed as a figure */
+struct phrase choice_worst_stop(const struct row_period *period); /* "up to 6.9 s"; "": no seed stops much longer */
+/* That, or else "writes", "in Tokyo", "writes in Tokyo"; "": the other cells stop for at least half as long. */
 struct phrase choice_stop_detail(const struct choice *choice, const struct choice_row *row, uint32_t period);
 uint32_t choice_count_faults(const struct choice *choice); /* the periods of faults */
 

@@ -37,7 +37,7 @@ await rename(panel.locator('.unfolded').getByLabel('Name'), 'checkout');
 await press(inPanel('Crash after a step'));
 await pick('call stripe');
 await appears(page, '.headline h1', 'api/1 is down');
-expect('each share of failures has its time', await page.innerText('.headline'), /[45]\d% of the requests fail while api\/1 is down.*Totals from 10 s to 2 min/s);
+expect('the failures have their time', await page.innerText('.headline'), /[\d,]+ requests fail (or wait )?from .* to .*, while api\/1 is down.*Totals from 10 s to 2 min/s);
 await press(page.getByRole('button', { name: '+ Goal' }));
 await pick('Each checkout is executed once by stripe');
 await press(box('users:0').locator('.name'));

@@ -85,6 +85,11 @@ def few_failures(run, by_time, share):
     return bool(by_time) == run.is_closed and shows(share.lower(), (1 - slack) * min(shares), (1 + slack) * max(shares))
 
 
+@rule(rf"{COUNT} requests? waits? until a partition heals")
+def held(run, count):
+    return shown_range(count)[0] <= sum(it.ok and it.start < run.cut.end <= it.end for it in run.operations)
+
+
 @rule(r"once it has started, every request succeeds")
 def success_after_start(run):
     return all(it.ok or it.start < run.leaders[0][1] for it in run.within(run.whole))
@@ -159,8 +164,19 @@ def check_omissions(run, text, is_green):
         yield "it is green in spite of stale reads"
     for fault in run.faults:
         period = (fault.start, fault.end)
+        is_alone = all(other is fault or other.end <= fault.start or other.start >= fault.end for other in run.faults)
+        fails = run.failed(period) > 0.1 and any(not it.ok for it in run.within(period))
+        is_named = re.search("cut off" if fault.kind == "partition" else "crashes|is down", text)
+        if fails and is_alone and not is_named and is_to_blame(run, fault, period):
+            yield f"it hides the failures of the {fault.kind}"
         if is_green and run.failed(period) + run.waiting(period) > 0.1:
             yield f"it is green in spite of the {fault.kind}"
+    ended = run.within(run.whole)
+    last = [it for it in ended if it.start > run.end - 3]
+    is_told = re.search("does not recover|no recovery|it has not ended", text, re.I)
+    if len(run.faults) == 1 and last and not any(it.ok for it in last) and any(it.ok for it in ended) and not is_told:
+        if is_to_blame(run, run.faults[0], (run.end - 3, run.end)):
+            yield "it hides that the system does not recover"
 
 
 def with_typed_names(run, text):

@@ -1,4 +1,4 @@
-"""The label, the table of sides and the charts, against the theory and the operations. Each function yields problems."""
+"""The label, the verbose report and the charts, against the theory and the operations. Each function yields problems."""
 
 import re
 
@@ -50,12 +50,6 @@ def served_shares(run, side, kinds=(True, False)):
     early = [it for it in requests if it.start < min(late, default=cut.end)]
     return [run.share(chosen, (cut.start, cut.end), lambda it: is_served(run, side, it))
             for chosen in (early, [it for it in early if it.end <= cut.end], requests) if chosen]
-
-
-def stale_shares(run, side):
-    served = [it for it in requests_of(run, side) if is_served(run, side, it)]
-    late = [it.start for it in requests_of(run, side) if it.end > run.cut.end]
-    return [stale([it for it in served if it.start < at]) for at in (*late, run.cut.end)]
 
 
 def check_partition_letter(run, letter, allowed):
@@ -111,21 +105,14 @@ def check_label(run, label, allowed):
 
 
 def check_terminal(run, label, text):
-    overall = re.findall(rf"^  (read|write|load|post) +all +(?:{TIME}|-) .* {SHARE}$", text.partition("Latency and availability")[2], re.M)
-    for kind, median, share in overall or [("read", "", "none")]:
-        operations = [it for it in run.within(run.whole) if it.is_read == (kind in ("read", "load"))]
-        if not shows(share, ratio(sum(it.ok for it in operations), len(operations))) or median and not shows(median, quantile(operations, 50)):
-            yield f"terminal: {kind} {share} {median}"
-    if not run.cut:
-        return
-    rows = re.findall(rf"^  {SIDE}(?: \(down\))? +\d+\*? +(\S+) +(\S+) +(\S+)$", text, re.M)
-    if f"PACELC of kv: {label}" not in text or sorted(sorted(nodes_of(run, row[0])) for row in rows) != sorted(map(sorted, sides_of(run))):
-        yield "terminal: the label or a side is missing"
-    for side, *figures in rows:
-        first_is_read = not run.is_feed
-        wanted = [served_shares(run, nodes_of(run, side), [first_is_read]), served_shares(run, nodes_of(run, side), [not first_is_read]),
-                  stale_shares(run, nodes_of(run, side))]
-        yield from (f"terminal: {side} has {it}, not {values[-3:]}" for it, values in zip(figures, wanted) if it != "-" and not shows(it, *values))
+    slowest = re.findall(rf"^  (read|write|load|post) +(?:{TIME}|-) +(?:{TIME}|-)$", text.partition("in the whole run")[2], re.M)
+    if not slowest:
+        yield "terminal: the slowest requests are missing"
+    for kind, _, longest in slowest:
+        if longest and not shows(longest, quantile([it for it in run.within(run.whole) if it.is_read == (kind in ("read", "load"))], 100)):
+            yield f"terminal: the slowest {kind} takes {longest}"
+    if run.cut and f"PACELC of kv: {label}" not in text:
+        yield "terminal: the label is missing"
 
 
 def check_charts(run, label, shown):

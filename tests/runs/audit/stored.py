@@ -73,6 +73,7 @@ class Run:
         self.is_feed = scenario["workload"]["kind"] == "feed"
         self.faults = [Fault(it["kind"], it["at_s"], it["until_s"] or self.end, it["targets"]) for it in self.summary["faults"]]
         self.cut = next((it for it in self.faults if it.kind == "partition"), None)
+        self.healed_cuts = [(it.start, it.end) for it in self.faults if it.kind == "partition" and it.end < self.end]
         self.whole = (self.warmup, self.end)
         self.operations = [
             Operation(int(row["process"]), row["kind"] in ("read", "load"), int(row["key"]), int(row["result" if row["kind"] == "read" else "value"]),

@@ -163,11 +163,12 @@ START_TEST(its_marks_are_the_cells_of_the_table) {
         ck_assert_double_eq_tol(left.x, pixel_of(canvas, spots.normally[i].x / 0.1, "100 ms", "200 ms", 1, false), 1.5);
         ck_assert_double_eq_tol(left.y, pixel_of(canvas, spots.normally[i].y / 0.1, "100 ms", "200 ms", 1, true), 1.5);
         ck_assert_double_eq_tol(right.x, pixel_of(canvas, spots.in_fault[i].x, "0%", "100%", 0, false), 1.5);
-        ck_assert_double_eq_tol(right.y, pixel_of(canvas, spots.in_fault[i].y / 0.1, "0%", "10%", 0, true), 1.5);
+        ck_assert_double_eq_tol(right.y, pixel_of(canvas, spots.in_fault[i].y / 0.3, "0%", "30%", 0, true), 1.5);
         ck_assert_uint_eq(count_labels(canvas, choice->rows[i].name.text, true), 2);
     }
-    ck_assert(has_label(canvas, "Everybody served, nothing stale") && has_label(canvas, "reads only"));
-    ck_assert(has_label(canvas, "Warning") && count_labels(canvas, "clients in Tokyo are not served", false));
+    ck_assert(has_label(canvas, "Everybody served, nothing stale") &&
+              count_labels(canvas, "reads only; serves", false) > 0);
+    ck_assert(count_labels(canvas, "clients in Tokyo are not served", false) == 0);
     ck_assert(!has_label(canvas, "1") && count_labels(canvas, "region-down", false) == 0);
     canvas_free(canvas);
     choice_free(choice);

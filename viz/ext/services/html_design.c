@@ -91,7 +91,7 @@ static void add_locks(const struct run *run, struct text *out) {
 
 static void html_design(const struct run *run, const struct fullness *fullness, struct text *out) {
     struct architecture *architecture = architecture_of_run(run, -1);
-    page_section(out, "design", "The design");
+    page_fold(out, "design", "The design");
     text_add(out, "<details><summary>The calls of the whole run, in detail</summary>\n");
     page_add_figure(out, &(struct page_figure){PAGE_WIDTH, ARCHITECTURE_HEIGHT, 0, "calls between systems",
                                                draw_architecture, architecture});
@@ -103,7 +103,7 @@ static void html_design(const struct run *run, const struct fullness *fullness, 
     add_titled(sheet_of_fullness(run, fullness, false), out);
     add_locks(run, out);
     add_titled(sheet_of_tables(run), out);
-    page_section_end(out);
+    page_fold_end(out);
 }
 
 static bool html_request_story(const struct run *run, const struct run_check *check, bool is_folded, struct text *out) {
