@@ -6,6 +6,7 @@ foreach server : ['etcd', 'redis', 'postgres', 'nats', 'zookeeper']
     server_files += files('servers' / server / name)
   endforeach
 endforeach
+server_files += files('servers/relays/etcd_relay.py', 'servers/relays/node.sh', 'servers/relays/zookeeper_relay.py')
 server_files += files('compose/images.sh', 'compose/launch.sh', 'compose/nginx.sh', 'compose/postgres.sh', 'compose/redis.sh')
 foreach application, names : {'bullmq': ['api.js', 'load.js', 'package.json', 'test.js', 'worker.js'],
                               'celery': ['api.py', 'load.py', 'requirements.txt', 'tasks.py', 'test.py']}

@@ -41,5 +41,6 @@ extern const struct server_starter server_starters[]; /* the last one has no nam
 /* Applications with a Compose file. Their packages are those that the translation of that file does not name. */
 extern const struct server_starter application_starters[];
 extern const struct starter_file compose_scripts[]; /* what translated services call; the last one has no name */
+extern const struct starter_file relay_files[]; /* with these, a server takes operations as its model does; likewise */
 
 #endif

@@ -108,6 +108,12 @@ foreach server : ['etcd', 'redis', 'postgres', 'nats', 'zookeeper']
   test('ext-programs-server_starters-' + server, find_program('programs/server_starters'), args: [spacelike, server], protocol: 'tap',
     suite: 'full')
 endforeach
+test('ext-programs-model_beside_server', find_program('programs/model_beside_server'), args: spacelike, protocol: 'tap', suite: 'slow')
+foreach server : ['etcd', 'zookeeper']
+  test('ext-programs-model_beside_server-' + server, find_program('programs/model_beside_server'), args: [spacelike, server],
+    protocol: 'tap', suite: 'full')
+endforeach
+test('ext-product_limits', find_program('product_limits'), args: spacelike, protocol: 'tap', suite: 'slow')
 test('ext-programs-applications', find_program('programs/applications'), args: [spacelike, 'bullmq'], protocol: 'tap', suite: 'strict')
 foreach name : ['servers', 'bullmq', 'celery']
   test('ext-programs-applications-' + name, find_program('programs/applications'), args: [spacelike, name, 'all'], protocol: 'tap',

@@ -280,7 +280,7 @@ void program_start(struct program_state *state) {
     state->last_id = (uint64_t)(life_starts(moment_of(state)) - 1) * REQUESTS_IN_A_LIFE;
     state->may_repeat = life_starts(moment_of(state)) > 1;
     program_follow(state);
-    if (!server_is_alone(node)) {
+    if (program_speaks_maelstrom(node)) {
         startup_begin(state);
     }
 }
@@ -347,7 +347,7 @@ static void on_timer(struct node *node, void *memory, uint32_t timer) {
 static void on_request(struct node *node, void *memory, const struct request *request) {
     struct program_state *state = memory;
     state->node = node;
-    if (server_is_alone(node)) {
+    if (!program_speaks_maelstrom(node)) {
         program_warn(state,
                      program_role(node) == PROGRAM_TEST ? "is a test, " NO_OPERATIONS : "is a server, " NO_OPERATIONS);
         node_reply(node, request, (struct reply){.status = REPLY_FAIL, .hint = NODE_NONE});
@@ -401,6 +401,9 @@ static const char *const turn_meanings[] = {"before any fault, like a migration"
 
 static const struct parameter parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct program_params, role, "node", roles, role_meanings, "What kind of program it is."),
+    SPACELIKE_PARAM_FLAG(
+        struct program_params, takes_operations, "false",
+        "Whether a server also gets the workload's operations, as a client does. Only standard error is then its log."),
     SPACELIKE_PARAM_CHOICE(struct program_params, when, "during", turns, turn_meanings, "When a test runs."),
     SPACELIKE_PARAM_FLAG(
         struct program_params, verdict, "true",
@@ -429,6 +432,9 @@ static const char *check_params(const void *given, size_t nodes) {
     (void)nodes;
     if (params->role != PROGRAM_TEST && (params->when != WHEN_DURING || !params->verdict)) {
         return "when and verdict are only for the role \"test\"";
+    }
+    if (params->role != PROGRAM_SERVER && params->takes_operations) {
+        return "takes_operations is only for the role \"server\"";
     }
     return NULL;
 }

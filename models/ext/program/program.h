@@ -27,6 +27,7 @@ struct program_params {
     int32_t when; /* enum program_when */
     bool verdict;
     bool races;
+    bool takes_operations;
     int32_t sets;     /* enum program_sets */
     int32_t topology; /* enum program_topology */
     int32_t survives; /* enum program_survives */
@@ -132,8 +133,9 @@ struct program_state {
 struct host;
 struct command_settings;
 enum program_role program_role(const struct node *node);
-bool server_is_alone(const struct node *node); /* a server or a test: it has a disk, and speaks no Maelstrom */
-void server_attach(struct node *node);         /* for a program of any role */
+bool server_is_alone(const struct node *node); /* a server or a test: it has a disk */
+bool program_speaks_maelstrom(const struct node *node);
+void server_attach(struct node *node); /* for a program of any role */
 void server_describe(struct node *node, struct host *host);
 /* These five do nothing for a node without sockets. */
 void server_boot(struct program_state *state);        /* call it before the program starts */

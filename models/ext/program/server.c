@@ -22,6 +22,10 @@ bool server_is_alone(const struct node *node) {
     return program_role(node) == PROGRAM_SERVER || program_role(node) == PROGRAM_TEST;
 }
 
+bool program_speaks_maelstrom(const struct node *node) {
+    return !server_is_alone(node) || ((const struct program_params *)node_params(node))->takes_operations;
+}
+
 static bool has_network(const struct node *node) {
     return node != NULL && program_role(node) != PROGRAM_NODE;
 }
@@ -356,6 +360,7 @@ void server_attach(struct node *node) {
 void server_describe(struct node *node, struct host *host) {
     host_begin(host, node_system_name(node), node_index(node), WIRE_FIRST_ADDRESS + node_self(node));
     host->is_server = server_is_alone(node);
+    host->takes_operations = program_speaks_maelstrom(node);
     for (node_id id = 0; id < outside_node_count(node); id++) {
         const struct node *peer = outside_peer(node, id);
         if (has_network(peer)) {

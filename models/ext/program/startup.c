@@ -92,7 +92,7 @@ void startup_remind(struct program_state *state) {
     }
     struct text mistake = {0};
     /* A program that waits for a node, a service or a server may be the victim of a fault. */
-    bool may_wait = state->has_called_node || state->has_called_service || program_role(state->node) == PROGRAM_CLIENT;
+    bool may_wait = state->has_called_node || state->has_called_service || program_role(state->node) != PROGRAM_NODE;
     if (++state->periods >= PATIENCE_PERIODS && !may_wait) {
         text_add(&mistake, "was stopped because it did not reply to \"%s\" within 10 s", awaited(state));
         program_end(state, mistake.bytes);

@@ -304,6 +304,8 @@ const struct command command_new = {
              "that runs this real server in simulated time. With Compose files, it writes the\n"
              "folder \"sim\", which runs your application: from its images, or with this\n"
              "machine's programs. bullmq and celery are small applications to try that with.\n"
+             "With a scenario whose system is \"like\" etcd or zookeeper, it writes a folder\n"
+             "that compares this model with the real server.\n"
              "\n"
              "--ci writes a job that runs the scenarios of a folder at each push: for\n"
              "\"github\" or \"gitlab\". If there is such a folder \"sim\", the job runs that.\n"

@@ -6,7 +6,10 @@ ext_command += files(
   'command/program_files.c',
   'command/program_logs.c',
   'command/new_application.c',
+  'command/new_comparison.c',
   'command/new_program.c',
+  'command/paired_scenario.c',
+  'command/real_products.c',
 )
 ext_learn += files(
   'compose/application.c',

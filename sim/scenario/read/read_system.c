@@ -8,6 +8,7 @@
 #include "sim/scenario/read/count_limits.h"
 #include "sim/scenario/read/homes.h"
 #include "sim/scenario/read/reader.h"
+#include "sim/scenario/real_server.h"
 
 #include <string.h>
 
@@ -484,6 +485,19 @@ static void read_clock(struct reader *reader, const cJSON *item, struct system_c
     reader_leave(reader, mark);
 }
 
+/* A server may seed its random numbers with the time, as etcd does. With equal clocks, every vote would be split. */
+static void separate_clocks(struct reader *reader, const cJSON *item, struct system_config *system) {
+    const sim_time step = 101; /* ns */
+    if (!real_server_is(item) || cJSON_IsArray(json_get(json_get(item, "clock"), "offset"))) {
+        return;
+    }
+    sim_time *offsets = reader_alloc(reader, system->nodes, sizeof *offsets);
+    for (uint32_t i = 0; i < system->nodes; i++) {
+        offsets[i] = (system->clock_offsets != NULL ? system->clock_offsets[i] : 0) + i * step;
+    }
+    system->clock_offsets = offsets;
+}
+
 enum { COMMON_SERVICES = 5 };
 
 /* Names for suggestions: the model's message types, and the keys that every system has. */
@@ -638,6 +652,7 @@ static void read_system(struct reader *reader, const cJSON *item, struct system_
     read_params(reader, item, system);
     read_like_client_nodes(reader, item, system);
     read_clock(reader, item, system);
+    separate_clocks(reader, item, system);
     read_added(reader, &(struct reading_step){.kind = READING_SYSTEM, .item = item, .system = system});
     read_service(reader, item, system);
 }

@@ -6,6 +6,7 @@
 #include "sim/scenario/model_traits.h"
 #include "sim/scenario/read/additions.h"
 #include "sim/scenario/read/unused_parameters.h"
+#include "sim/scenario/real_server.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -177,6 +178,19 @@ static void doubt_placement(const struct reader *reader, const struct system_con
     }
 }
 
+/* Defaults place only the workload's target, which is usually the server's client. */
+static void doubt_unplaced_server(const struct reader *reader, const struct system_config *system,
+                                  struct text *doubts) {
+    const cJSON *item = json_get(json_get(reader->source->tree, "systems"), system->name);
+    if (real_server_is(item) && json_get(item, "placement") == NULL && is_any_placed(reader->scenario)) {
+        warning_place(reader, item, doubts);
+        text_add(doubts,
+                 "warning: the servers of \"%s\" are in no region, so they are near each other and near every "
+                 "client; give them a \"placement\"\n",
+                 system->name);
+    }
+}
+
 /* Cassandra's replication factor counts in each region, so users take "n" for it. */
 static void doubt_local_quorum(const struct reader *reader, const struct system_config *system, struct text *doubts) {
     const struct traits traits = {.model = system->model, .params = system->params, .copies = system->nodes};
@@ -301,6 +315,7 @@ void find_warnings(struct reader *reader) {
     for (uint32_t system = 0; system < scenario->system_count; system++) {
         doubt_uses(reader, system, &doubts);
         doubt_placement(reader, &scenario->systems[system], &doubts);
+        doubt_unplaced_server(reader, &scenario->systems[system], &doubts);
         doubt_local_quorum(reader, &scenario->systems[system], &doubts);
         doubt_ranks(reader, &scenario->systems[system], &doubts);
         doubt_shares(reader, &scenario->systems[system], &doubts);

@@ -2,6 +2,7 @@
 
 #include "models/templates/templates.h"
 #include "sim/ext/programs/command/new_application.h"
+#include "sim/ext/programs/command/new_comparison.h"
 #include "sim/format/output.h"
 
 #include <stdio.h>
@@ -180,6 +181,9 @@ enum exit_status new_program(const char *command, const char *language, const ch
     if (sample != NULL) {
         return write_program(command, sample, folder != NULL ? folder : ".");
     }
+    if (language != NULL && strstr(language, ".json") != NULL) {
+        return new_comparison(command, language, folder);
+    }
     struct text languages = {0};
     new_program_languages(&languages);
     for (starter = server_starters; starter->name != NULL; starter++) {
@@ -189,7 +193,7 @@ enum exit_status new_program(const char *command, const char *language, const ch
         text_add(&languages, "%s%s", starter == application_starters ? "; or an application: " : ", ", starter->name);
     }
     text_add(&languages, "; or %s", raft_template.language);
-    text_add(&languages, "; or a file such as compose.yaml");
+    text_add(&languages, "; or a file such as compose.yaml or scenario.json");
     enum exit_status status = language != NULL
                                   ? usage_error(command, "there is no program in \"%s\" to start from; expected %s",
                                                 language, languages.bytes)

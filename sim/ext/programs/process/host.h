@@ -17,6 +17,7 @@ struct host {
     struct text variables;   /* added to the program's environment, one on each line */
     uint32_t address;        /* IPv4, in this processor's byte order; 0: the program has no network */
     bool is_server;          /* its standard output goes to its log, and its folder is a volume */
+    bool takes_operations;   /* with `is_server`: its standard output has the replies instead */
     struct network *network; /* the caller of process_start makes it and frees it */
 };
 

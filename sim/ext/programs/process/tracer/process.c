@@ -142,7 +142,8 @@ static void describe_machine(struct process *process, const struct process_plan 
 
 /* Makes the pipe of its standard input. A container has none, unless it asks for one. */
 static bool open_input(const struct process_plan *plan, int ends[2]) {
-    if (plan_has_image(plan) && plan->host != NULL && plan->host->is_server && !plan->layout->keeps_input_open) {
+    if (plan_has_image(plan) && plan->host != NULL && plan->host->is_server && !plan->host->takes_operations &&
+        !plan->layout->keeps_input_open) {
         ends[0] = open("/dev/null", O_RDWR | O_CLOEXEC);
         return ends[0] >= 0;
     }
@@ -176,7 +177,8 @@ static struct process *start(const struct process_plan *plan, struct failure *fa
         process->output = files[OUTPUT];
         pid_t id = namespaces_fork(plan, process->namespaces, &process->init);
         if (id == 0) {
-            int output = plan->host != NULL && plan->host->is_server ? files[ERRORS] : files[OUTPUT_END];
+            const bool logs_output = plan->host != NULL && plan->host->is_server && !plan->host->takes_operations;
+            int output = logs_output ? files[ERRORS] : files[OUTPUT_END];
             become_program(plan, process->namespaces, (const int[]){files[INPUT], output, files[ERRORS]},
                            files[FAILURE_END]);
         }
@@ -297,12 +299,13 @@ static bool pass_line(struct process *process) {
     return written > 0;
 }
 
-/* A server's standard output is its log. */
+/* A server's standard output is its log, unless it takes operations. */
 static bool collect_output(struct process *process) {
     char bytes[65536];
     ssize_t count;
     bool has_some = false;
-    while (process->volume == NULL && (count = read(process->output, bytes, sizeof bytes)) > 0) {
+    const bool has_output = process->volume == NULL || (process->host != NULL && process->host->takes_operations);
+    while (has_output && (count = read(process->output, bytes, sizeof bytes)) > 0) {
         text_add_bytes(&process->said, bytes, (size_t)count);
         has_some = true;
         if (process->said.length - process->said_at > (size_t)MOST_OUTPUT_MIB << 20) {
