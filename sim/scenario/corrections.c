@@ -3,6 +3,7 @@
 #include "sim/machine/fault_kind.h"
 #include "sim/scenario/like.h"
 #include "sim/scenario/model_traits.h"
+#include "sim/scenario/real_server.h"
 #include "sim/scenario/source.h"
 
 #include <assert.h>
@@ -127,6 +128,16 @@ static bool has_default_jitter(const struct scenario *scenario, const cJSON *roo
     return is_in_latency || (network->region_count > 0 && network->region_jitter.is_queueing);
 }
 
+static bool has_faults(const struct scenario *scenario, const cJSON *root) {
+    (void)root;
+    return scenario->fault_count > 0;
+}
+
+static bool has_real_server(const struct scenario *scenario, const cJSON *root) {
+    (void)scenario;
+    return real_server_is_near(root);
+}
+
 /* ---- The table ---- */
 
 const struct correction corrections[] = {
@@ -239,6 +250,23 @@ const struct correction corrections[] = {
      .name = "few-seeds",
      .file = "has a baseline with too few seeds to detect any change",
      .now = "is inconclusive"},
+    {.revision = 6,
+     .name = "served-in-faults",
+     .file = "has faults",
+     .now = "counts a request that waits for the heal as not served, and leaves a cut-off region out of the stop until "
+            "it has recovered",
+     .touches = has_faults,
+     .figures = FIGURES_OF_STOPS | FIGURES_OF_SERVED | FIGURES_OF_WARNINGS},
+    {.revision = 6,
+     .name = "game-day-verdict",
+     .file = "fails `run` without its faults",
+     .now = "also fails in `gameday`, and however long the run is"},
+    {.revision = 6,
+     .name = "program-tcp",
+     .file = "has real servers",
+     .now = "has the windows, timers and recovery of Linux's TCP, and a different clock on each server",
+     .touches = has_real_server,
+     .figures = FIGURES_ALL},
 };
 const uint32_t correction_count = sizeof corrections / sizeof corrections[0];
 static_assert(sizeof corrections / sizeof corrections[0] <= 64, "a set of corrections has a bit for each row");
