@@ -1,5 +1,6 @@
 #include "viz/charts/saved_table.h"
 
+#include "sim/account/service/cells.h"
 #include "viz/charts/chart.h"
 #include "viz/run/saved_summary.h"
 
@@ -34,9 +35,12 @@ static struct phrase cell_words(const cJSON *cell) {
 static struct phrase period_words(const cJSON *period) {
     struct phrase words = phrase_capital(saved_text(period, "during"), NULL);
     const double stop_s = saved_amount(period, json_get(period, "stop_s") != NULL ? "stop_s" : "pause_s");
-    if (stop_s > 0) {
-        words = phrase_of("%s · a stop of %s%s", words.text,
-                          cJSON_IsTrue(json_get(period, "stop_open")) ? "at least " : "", phrase_seconds(stop_s).text);
+    if (stop_s > 0 && cJSON_IsTrue(json_get(period, "stop_open"))) {
+        words = phrase_of("%s · a stop of at least %s", words.text, phrase_seconds(stop_s).text);
+    } else if (stop_s >= SHORT_STOP_S) {
+        words = phrase_of("%s · a stop of %s", words.text, phrase_seconds(stop_s).text);
+    } else if (stop_s > 0) {
+        words = phrase_of("%s · a stop of <%g s", words.text, SHORT_STOP_S);
     }
     if (saved_amount(period, "stale") > 0) {
         words = phrase_of("%s · %s stale", words.text, phrase_share(saved_amount(period, "stale")).text);

@@ -16,6 +16,7 @@ enum { NORMAL_PERIOD = 0, MOST_PERIODS = 1 + MOST_FAULT_PERIODS + MOST_PHASE_PER
 #define NOT_SERVED_SHARE 0.5 /* a region is not served if this share of its requests fails */
 #define MANY_FAILURES 0.05   /* of the requests of a region, or of a kind; a lossy network alone explains less */
 #define CLEARLY_SLOWER 1.2   /* a smaller factor on a time is not worth a word */
+#define SHORT_STOP_S 0.1     /* a table gives no figure for a shorter stop */
 #define PAUSE_S 0.5          /* users hardly notice a shorter stop */
 #define OUTAGE_S 3.0         /* longer than the failover of common settings, and than most clients wait */
 

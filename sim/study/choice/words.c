@@ -336,7 +336,7 @@ struct phrase choice_cell(const struct choice *choice, const struct row_cell *ce
 
 /* A shorter stop is of the size of a round trip, or of the time between two requests. */
 bool choice_has_stop(const struct row_period *period) {
-    return period->stop_s >= 0.1 || (period->stop_s > 0 && period->is_stop_open);
+    return period->stop_s >= SHORT_STOP_S || (period->stop_s > 0 && period->is_stop_open);
 }
 
 struct phrase choice_worst_stop(const struct row_period *period) {
