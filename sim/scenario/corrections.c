@@ -256,7 +256,8 @@ const struct correction corrections[] = {
      .now = "counts a request that waits for the heal as not served, and leaves a cut-off region out of the stop until "
             "it has recovered",
      .touches = has_faults,
-     .figures = FIGURES_OF_STOPS | FIGURES_OF_SERVED | FIGURES_OF_WARNINGS},
+     .figures = FIGURES_OF_STOPS | FIGURES_OF_SERVED | FIGURES_OF_WARNINGS,
+     .only = "availability outage -down requests-fail fails-without-fault backlog-grows no-recovery"},
     {.revision = 6,
      .name = "game-day-verdict",
      .file = "fails `run` without its faults",
