@@ -1,6 +1,7 @@
 /* The parts of an exploration: independent events, the simplified scenario, known states, and a scenario that
  * reproduces a violation. */
 #include "sim/ext/explore/search/explore_internal.h"
+#include "sim/scenario/corrections.h"
 #include "tests/search/trial/brittle.h"
 
 #include <stdlib.h>
@@ -269,6 +270,8 @@ START_TEST(the_shortest_order_that_breaks_something_is_written) {
     ck_assert(explored->is_written && explored->is_shortest && !explored->is_whole);
     ck_assert_uint_eq(explored->judged, 1u << INVARIANT_ELECTION_SAFETY | 1u << INVARIANT_LEADER_COMPLETENESS);
     cJSON *root = cJSON_Parse(written.bytes);
+    ck_assert_double_eq(cJSON_GetNumberValue(cJSON_GetObjectItemCaseSensitive(root, "revision")), corrections_newest());
+    cJSON_DeleteItemFromObjectCaseSensitive(root, "revision");
     char *line = brittle_line(root);
     ck_assert_str_eq(line, found[_i].written);
     free(line);
