@@ -48,7 +48,7 @@ extern const uint32_t correction_count;
 enum { LAST_UNSTATED_REVISION = 5 }; /* until then, saved runs and failures did not state theirs */
 
 uint32_t corrections_newest(void);
-uint32_t corrections_revision_of(const cJSON *root); /* of a scenario's tree: its "revision", or else the newest */
+uint32_t corrections_revision_of(const cJSON *root); /* the scenario's "revision", or else the newest */
 uint32_t corrections_revision_of_text(const char *resolved);
 
 /* Whether the scenario with this tree gets the corrected default. In the reader, pass reader->source->tree. */

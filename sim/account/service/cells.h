@@ -26,7 +26,7 @@ enum symptom { SYMPTOM_FAILS, SYMPTOM_SLOW, SYMPTOM_STALE, SYMPTOM_COUNT }; /* o
 struct outage {
     double length_s, from_s;
     bool is_open;     /* no request succeeds after it */
-    uint32_t regions; /* of a long stop of all regions: a bit for each that has an overdue request in its second half */
+    uint32_t regions; /* a bit for each region with an overdue request in the second half of a long, total stop */
 };
 enum { OUTAGE_OF_ALL = ACCESS_COUNT, OUTAGE_KINDS }; /* after the outages of reads and of writes */
 

@@ -27,7 +27,7 @@ static void mark_blocked(const struct request_list *whole, struct interval fault
     }
 }
 
-/* Of the requests that are served within the second half of the cut, and so after a failover; 0: there are none. */
+/* The median time of the requests served in the second half of the cut, and so after a failover; 0: none is. */
 static sim_time find_median_time(const struct request_list *list, struct interval cut) {
     const sim_time middle = cut.from + (cut.until - cut.from) / 2;
     int64_t *times = memory_new(list->count, sizeof *times);

@@ -34,7 +34,7 @@ static void refuse_product(const char *path, struct text *error) {
     }
 }
 
-/* Of several designs, the first that has such a product. NULL: `error` says why there is none. */
+/* The scenario, or its first design that has such a product. NULL: `error` says why there is none. */
 static struct scenario *read_given(const char *path, struct text *error) {
     struct scenario_options options = {.models = built_in_models()};
     struct scenario *scenario = scenario_read(path, &options, error);
