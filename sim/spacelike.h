@@ -19,7 +19,7 @@
 extern "C" {
 #endif
 
-#define SPACELIKE_ABI 24
+#define SPACELIKE_ABI 25
 
 typedef int64_t sim_time; /* nanoseconds since the start of the run, or a duration */
 typedef uint32_t node_id; /* id of a node or client; nodes and clients share one numbering, from 0 */
@@ -70,6 +70,39 @@ void node_send_after(struct node *node, disk_ticket ticket, node_id to, struct o
  * unless they wait for bandwidth. No reply can come sooner, and a copy would only wait behind them. So a timeout for
  * sending a message again should begin after this time. */
 sim_time node_send_backlog(const struct node *node, node_id to);
+/* The bytes that the idle ports and the link can carry to `to` in this time; UINT32_MAX: at least so many. A message
+ * delays the later ones on its link, heartbeats included, so a batch should not be much larger. */
+uint32_t node_send_capacity(const struct node *node, node_id to, sim_time time);
+
+/* ---- Copies of much data: snapshots, and the data of a new member ---------------------------------------------- */
+
+/* A copy goes from this node's disk to that of another, as fast as both disks and the network allow. It has a
+ * connection of its own, so it shares the ports with other messages, but does not block them. Only its size is
+ * simulated. When it is complete, the model sends the content in an ordinary message. */
+struct copy_order {
+    node_id to;
+    uint32_t type;        /* the message type of its chunks; the receiver's model does not see them */
+    uint64_t id;          /* a call with another id replaces the copy to this node */
+    uint64_t bytes;       /* only the first call with this id reads the size */
+    uint64_t chunk_bytes; /* upper limit; 0: none */
+    bool is_of_log;       /* it has only recent entries, and not the store's data */
+    bool has_no_message;  /* no message follows, so even a small copy is sent here */
+};
+
+enum copy_state {
+    COPY_IS_SMALL, /* it fits into one chunk, so nothing was sent: give the message its full size */
+    COPY_RUNS,     /* the handler `copied` is called when it is complete */
+    COPY_IS_DONE   /* the bytes are on the receiver's disk, so the message need not count them */
+};
+
+/* Begins the copy, or tells how far it is. It waits out partitions, and begins again if the receiver restarts. */
+enum copy_state node_copy(struct node *node, struct copy_order order);
+void node_copy_end(struct node *node, node_id to); /* abandons or forgets the copy to this node, if there is one */
+
+/* The size of the data that the system has from before the run, if the scenario states "existing_keys"; otherwise 0.
+ * `written` is an array of `count` entries that begin with a key, as in struct node_table. These keys are left out,
+ * because their new values count instead. */
+uint64_t node_existing_bytes(const struct node *node, const void *written, size_t count, size_t entry_bytes);
 
 /* ---- Operations: requests of clients and of other systems -------------------------------------------------- */
 
@@ -549,6 +582,10 @@ sim_time node_draw_time(struct node *node, uint32_t stream, const struct dist *t
 /* Waits for a core, like any input, and occupies it for `time`. Then the handler work_done gets `tag`. */
 void node_work(struct node *node, sim_time time, uint64_t tag);
 
+/* For work that is cheaper in batches. If inputs wait for a core, it returns true, and the handler `deferred` is
+ * called after them. Until then, further calls return true and change nothing. False: do the work now. */
+bool node_defer(struct node *node);
+
 /* ---- Volatile memory ---------------------------------------------------------------------------------------- */
 
 /* Zeroed memory of this node, lost in a crash. Never NULL: if a run's memory is exhausted, it ends with a report. */
@@ -729,6 +766,9 @@ disk_ticket node_record_put(struct node *node, uint32_t record, const void *byte
 /* Adds `extra` bytes to the size of the next write. Use it when a record represents more data than it holds, such as a
  * value of 4 KiB that is stored as a number. */
 void node_disk_extra(struct node *node, size_t extra);
+/* This handler's next write takes no time for its bytes, because they are on the disk already, for example from a copy.
+ * A restart still has to read them. */
+void node_disk_in_place(struct node *node);
 
 bool node_disk_done(const struct node *node, disk_ticket ticket); /* never true if the write failed */
 disk_ticket node_disk_last(const struct node *node);              /* ticket of the newest write; 0 if there is none */
@@ -1160,7 +1200,8 @@ enum trait_kind {
     TRAIT_FIRST_ELECTION,   /* the wait before a new system elects its first leader: one duration, or a range */
     /* The choice of the clocks whose timestamps order writes; NULL: the order depends on clients' clocks in another
      * way. Claims about data do not cover faults of clients' clocks. */
-    TRAIT_TIMESTAMPS
+    TRAIT_TIMESTAMPS,
+    TRAIT_KEEPS_EARLY /* a flag that makes up for a network that reorders messages */
 };
 
 struct model_trait {
@@ -1233,7 +1274,8 @@ struct run_plan {
  *
  * The others may be left out (0, NULL). In groups:
  *
- *   handlers       timer, reply, recover, join, admin, release, work_done, closed, stop, request_begins
+ *   handlers       timer, reply, recover, join, admin, release, work_done, closed, stop, request_begins,
+ *                  deferred, copied
  *   disk           disk_done, disk_read, records
  *   parameters     params_bytes, parameters, check_params, check_system, advise, advise_run, acts_at_client
  *   names          messages, timers, metrics, stories, source
@@ -1407,6 +1449,8 @@ struct model {
     /* Whether these parameters let a read miss an acknowledged write although there is no fault. The nodes are in
      * `regions` regions, at least 1. If so, the PACELC label is EL. NULL, or false: the label is measured. */
     bool (*allows_stale_reads)(const void *params, size_t nodes, size_t regions);
+    void (*deferred)(struct node *node, void *state);           /* see node_defer */
+    void (*copied)(struct node *node, void *state, node_id to); /* a copy may be complete: ask node_copy again */
 };
 
 /* ---- Models in separate libraries ------------------------------------------------------------------------------- */

@@ -103,6 +103,11 @@ static void on_timer(struct node *node, void *state, uint32_t timer) {
     case LEADER_TIMER_RENEW:
         leader_read_lease(node, ld);
         break;
+    case LEADER_TIMER_SEND:
+        if (ld->role == LEADER_LEADER) {
+            leader_ship(node, ld, false);
+        }
+        break;
     case LEADER_TIMER_EXPIRY:
         leader_expire(node, ld);
         break;
@@ -283,7 +288,8 @@ static const struct metric_story stories[] = {
     {0, NULL},
 };
 
-static const char *const timers[] = {"failover", "heartbeat", "copies", "switch", "expiry", "step", "renew", NULL};
+static const char *const timers[] = {"failover", "heartbeat", "copies", "switch", "expiry",
+                                     "step",     "renew",     "send",   NULL};
 static const char *const records[] = {"epoch", NULL};
 
 static const struct model_use uses[] = {

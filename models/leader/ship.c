@@ -4,10 +4,11 @@
  * ports and links, so a late reply does not mean that it is lost: if the leader sent it again, copies would fill the
  * link and delay each other. The leader measures how long messages with entries take, as TCP does (RFC 6298). If a
  * follower still replies to other messages but has received no new entries for twice that time, the leader sends one
- * message again; the next time it waits four times as long. The reply shows what else is lost, since messages of
- * equal length stay in order in a port. */
+ * message again; the next time it waits four times as long. The reply shows what else is lost, since messages
+ * stay in order in a port. */
 #include "models/leader/leader.h"
 
+#include "models/consensus/pace.h"
 #include "models/consensus/round_trip.h"
 
 #include <assert.h>
@@ -55,14 +56,30 @@ static void send_to(struct node *node, struct leader_node *ld, uint32_t to, uint
                                       .body_bytes = sizeof *ship + count * sizeof ship->entries[0]});
 }
 
-/* Sends the next entries, at most one batch; false if there are none to send. */
-static bool ship_to(struct node *node, struct leader_node *ld, uint32_t to) {
+/* How many of the entries after `prev`, up to `end`, fit into a message; at least one. */
+static uint64_t batch_after(const struct node *node, const struct leader_node *ld, uint32_t to, uint64_t prev,
+                            uint64_t end) {
+    const struct leader_params *params = leader_params(node);
+    const uint64_t most_bytes = end > prev + 1 ? pace_message_bytes(node, node_peer(node, to), params->heartbeat) : 0;
+    uint64_t count = 1;
+    for (uint64_t bytes = 0; prev + count < end && count < (uint64_t)params->batch; count++) {
+        bytes += LEADER_ENTRY_BYTES + leader_entry_at(ld, prev + count)->value_bytes;
+        if (bytes >= most_bytes) {
+            break;
+        }
+    }
+    return count;
+}
+
+/* Sends the next entries, at most one batch; false if there are none to send, or if the port is full. */
+static bool ship_batch(struct node *node, struct leader_node *ld, uint32_t to) {
     struct leader_peer *peer = &ld->peers[to];
-    uint64_t end = ships_up_to(node, ld), batch = (uint64_t)leader_params(node)->batch;
-    if (peer->is_probing || peer->next_index > end || leader_is_arbiter(node, to)) {
+    uint64_t end = ships_up_to(node, ld);
+    if (peer->is_probing || peer->next_index > end || leader_is_arbiter(node, to) ||
+        !pace_allows(node, node_peer(node, to), leader_params(node)->heartbeat, LEADER_TIMER_SEND)) {
         return false;
     }
-    uint64_t prev = peer->next_index - 1, count = end - prev < batch ? end - prev : batch;
+    uint64_t prev = peer->next_index - 1, count = batch_after(node, ld, to, prev, end);
     /* Followers of an asynchronous leader apply entries on arrival, so it must not lose them itself. */
     assert(prev + count <= ld->log.durable || leader_params(node)->replication != LEADER_ASYNC);
     if (peer->received >= prev) { /* nothing else is in flight */
@@ -71,6 +88,17 @@ static bool ship_to(struct node *node, struct leader_node *ld, uint32_t to) {
     peer->next_index += count;
     send_to(node, ld, to, prev, count, true);
     return true;
+}
+
+/* A follower that lags gets further batches, as many as it can keep if they arrive out of order. */
+static bool ship_to(struct node *node, struct leader_node *ld, uint32_t to) {
+    const struct leader_peer *peer = &ld->peers[to];
+    const uint64_t window = LEADER_MOST_EARLY * (uint64_t)leader_params(node)->batch;
+    const bool has_sent = ship_batch(node, ld, to);
+    for (bool goes_on = has_sent; goes_on && peer->next_index <= peer->received + window;) {
+        goes_on = ship_batch(node, ld, to);
+    }
+    return has_sent;
 }
 
 void leader_ship(struct node *node, struct leader_node *ld, bool is_heartbeat) {
@@ -135,11 +163,10 @@ static void ship_again(struct node *node, struct leader_node *ld, uint32_t to, c
     if (now - peer->quiet_since <= retransmit_timeout(leader_params(node), peer)) {
         return;
     }
-    uint64_t left = peer->next_index - 1 - peer->received, batch = (uint64_t)leader_params(node)->batch;
     peer->tries++;
     peer->resent_at = peer->quiet_since = now;
     peer->sent_before = peer->next_index - 1;
-    send_to(node, ld, to, peer->received, left < batch ? left : batch, true);
+    send_to(node, ld, to, peer->received, batch_after(node, ld, to, peer->received, peer->sent_before), true);
 }
 
 /* `is_latest`: this reply was sent after all others that have arrived from this peer. */
@@ -157,7 +184,8 @@ static void on_match(struct node *node, struct leader_node *ld, uint32_t from, c
     if (is_latest && reply->received < peer->received) { /* the follower has restarted and lost what it had in memory */
         peer->next_index = reply->received + 1;
     }
-    if (is_latest && reply->received != peer->received) {
+    const bool has_moved = is_latest && reply->received != peer->received;
+    if (has_moved) {
         peer->received = reply->received;
         peer->quiet_since = node_monotonic(node);
         peer->tries = 0;
@@ -166,7 +194,7 @@ static void on_match(struct node *node, struct leader_node *ld, uint32_t from, c
     if (is_news && peer->received + 1 < peer->next_index) {
         ship_again(node, ld, from, reply);
     }
-    if (is_news) {
+    if (is_news || has_moved) {
         ship_to(node, ld, from); /* if the follower lags by more than a batch */
     }
     leader_advance_commit(node, ld);

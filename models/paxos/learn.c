@@ -2,6 +2,8 @@
  * the commands that it lacks. */
 #include "models/paxos/paxos.h"
 
+#include "models/consensus/pace.h"
+
 #include <assert.h>
 #include <string.h>
 
@@ -53,7 +55,7 @@ void px_hear_decided(struct node *node, struct paxos *px, node_id from, uint64_t
 
 /* ---- Requests and replies ---- */
 
-enum { SLOTS_A_MESSAGE = 256 };
+enum { SLOTS_A_MESSAGE = 256, SLOTS_IN_FLIGHT = PX_MOST_WAITING };
 
 void px_fetch(struct node *node, struct paxos *px) {
     if (px->decided >= px->known_decided) {
@@ -65,21 +67,13 @@ void px_fetch(struct node *node, struct paxos *px) {
     node_arm(node, PX_TIMER_FETCH, px_params(node)->heartbeat); /* the request or the reply may be lost */
 }
 
-void px_on_fetch(struct node *node, struct paxos *px, const struct message *message) {
-    const struct px_fetch *fetch = message->body;
-    uint32_t peer = (uint32_t)node_peer_index(node, message->from);
-    if (fetch->from > px->decided || px_is_in_backlog(node, px, peer, fetch->from, fetch->from)) {
-        return;
-    }
-    if (fetch->from < px->log.first) {
-        px_send_snapshot(node, px, message->from);
-        px_note_backlog(node, px, peer, fetch->from, px->log.first - 1);
-        return;
-    }
+/* Sends one message with the decided slots from `first` on, and returns their number. */
+static uint64_t send_slots(struct node *node, struct paxos *px, uint32_t peer, uint64_t first) {
+    const uint32_t most_bytes = pace_message_bytes(node, node_peer(node, peer), px_params(node)->heartbeat);
     struct px_learn *learn = node_alloc(node, sizeof *learn + SLOTS_A_MESSAGE * sizeof(struct px_command));
     learn->ballot = px->highest;
     learn->decided = px->decided;
-    learn->first = fetch->from;
+    learn->first = first;
     uint32_t encoded = PX_HEADER_BYTES + 2 * PX_NUMBER_BYTES;
     const struct px_slot *slot;
     while (learn->count < SLOTS_A_MESSAGE && learn->first + learn->count <= px->decided &&
@@ -87,14 +81,67 @@ void px_on_fetch(struct node *node, struct paxos *px, const struct message *mess
         px_assert_unless(node, PX_BUG_P06, slot->is_decided); /* Lamport 2.3: only a chosen value is learned */
         learn->commands[learn->count++] = slot->command;
         encoded += px_command_bytes(&slot->command);
+        if (encoded >= most_bytes) {
+            break;
+        }
     }
-    node_send(node, message->from,
+    node_send(node, node_peer(node, peer),
               (struct outgoing){.type = PX_LEARN,
                                 .encoded_bytes = encoded,
                                 .body = learn,
                                 .body_bytes = sizeof *learn + learn->count * sizeof(struct px_command)});
     px_note_backlog(node, px, peer, learn->first, learn->first + learn->count - 1);
+    const uint64_t count = learn->count;
     node_free(node, learn);
+    return count;
+}
+
+static void send_catch_up(struct node *node, struct paxos *px, uint32_t peer) {
+    struct px_catch_up *it = &px->peers[peer].catch_up;
+    while (it->next >= px->log.first && it->next <= it->last && it->next < it->from + SLOTS_IN_FLIGHT &&
+           pace_allows(node, node_peer(node, peer), px_params(node)->heartbeat, PX_TIMER_SEND)) {
+        const uint64_t count = send_slots(node, px, peer, it->next);
+        it->next = count > 0 ? it->next + count : it->last + 1;
+    }
+}
+
+void px_send_catch_ups(struct node *node, struct paxos *px) {
+    for (uint32_t i = 0; i < px->peer_count; i++) {
+        send_catch_up(node, px, i);
+    }
+}
+
+/* A node asks again after each message that helps it, so its requests also acknowledge the slots in flight. */
+void px_on_fetch(struct node *node, struct paxos *px, const struct message *message) {
+    const struct px_fetch *fetch = message->body;
+    const uint32_t peer = (uint32_t)node_peer_index(node, message->from);
+    struct px_catch_up *it = &px->peers[peer].catch_up;
+    const sim_time now = node_monotonic(node), heartbeat = px_params(node)->heartbeat;
+    const sim_time patience = px->patience > heartbeat ? px->patience : heartbeat;
+    if (fetch->from > px->decided) {
+        return;
+    }
+    if (fetch->from < it->next && now < it->due_at) {
+        if (fetch->from > it->from) {
+            it->from = fetch->from;
+            it->due_at = now + patience;
+            send_catch_up(node, px, peer);
+        }
+        return;
+    }
+    if (px_is_in_backlog(node, px, peer, fetch->from, fetch->from)) {
+        return;
+    }
+    *it = (struct px_catch_up){.from = fetch->from};
+    if (fetch->from < px->log.first) {
+        px_send_snapshot(node, px, message->from);
+        return;
+    }
+    const uint64_t next = fetch->from + send_slots(node, px, peer, fetch->from);
+    if (next <= px->decided) {
+        *it = (struct px_catch_up){.from = fetch->from, .next = next, .last = px->decided, .due_at = now + patience};
+        send_catch_up(node, px, peer);
+    }
 }
 
 /* A decided value may be stored as accepted in any ballot: every ballot since the deciding one has the same value. */

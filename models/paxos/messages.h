@@ -90,7 +90,7 @@ struct px_learn { /* commands of decided slots; if `first` is 0, it only says th
     struct px_command commands[];
 };
 
-struct px_state { /* a snapshot, in one message, for a node that needs slots which the log no longer has */
+struct px_state { /* a snapshot, for a node that needs slots which the log no longer has */
     uint64_t ballot;
     uint64_t decided;
     uint64_t slot, chain;

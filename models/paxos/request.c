@@ -48,6 +48,7 @@ void px_on_request(struct node *node, struct paxos *px, const struct request *re
         node_reply(node, request, (struct reply){.status = REPLY_FAIL, .hint = NODE_NONE});
     } else {
         enqueue(node, px, request);
+        px->is_batching = node_defer(node);
         px_go_on(node, px);
     }
 }

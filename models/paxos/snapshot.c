@@ -1,11 +1,14 @@
 /* Snapshots: from time to time each node saves its state, and drops the slots that it covers. A node that needs those
- * slots gets the snapshot instead, in one message, however large.
+ * slots gets the snapshot instead. A large one is copied first (node_copy). The node then gets the newest snapshot,
+ * as if the copy had included the writes that came meanwhile.
  *
  * All nodes take snapshots at the same slots, so that their states can be compared there (PROBE_SNAPSHOT). */
 #include "models/paxos/paxos.h"
 
 #include <assert.h>
 #include <string.h>
+
+enum { SNAPSHOT_HEADER_BYTES = PX_HEADER_BYTES + 3 * PX_NUMBER_BYTES }; /* all that is left to send after a copy */
 
 static size_t size_of(const struct px_state *state) {
     return sizeof *state + state->image_bytes;
@@ -17,7 +20,10 @@ static void save(struct node *node, struct paxos *px) {
     px->is_trim_due = true;
 }
 
-static void publish(struct node *node, const struct paxos *px) {
+/* Called when the snapshot and the replica have the same state. */
+static void publish(struct node *node, struct paxos *px) {
+    const struct node_table *values = &px->replica.values;
+    px->existing_bytes = node_existing_bytes(node, values->entries, values->count, values->entry_bytes);
     node_probe(node, PROBE_SNAPSHOT, px->snapshot->slot, px->snapshot->chain, stored_state_hash(&px->replica));
 }
 
@@ -76,18 +82,26 @@ void px_recover_snapshot(struct node *node, struct paxos *px) {
     adopt(node, px, state, bytes);
 }
 
-void px_send_snapshot(struct node *node, const struct paxos *px, node_id to) {
+void px_send_snapshot(struct node *node, struct paxos *px, node_id to) {
     if (px->snapshot == NULL) {
+        return;
+    }
+    const uint32_t peer = (uint32_t)node_peer_index(node, to);
+    const uint64_t from = px->peers[peer].catch_up.from;
+    const uint64_t bytes = px->snapshot->image_bytes + px->snapshot->value_bytes + px->existing_bytes;
+    const enum copy_state state =
+        node_copy(node, (struct copy_order){.to = to, .type = PX_SNAPSHOT, .id = from, .bytes = bytes});
+    if (state == COPY_RUNS) {
         return;
     }
     px->snapshot->ballot = px->highest;
     px->snapshot->decided = px->decided;
     node_send(node, to,
               (struct outgoing){.type = PX_SNAPSHOT,
-                                .encoded_bytes = (uint32_t)(PX_HEADER_BYTES + 3 * PX_NUMBER_BYTES +
-                                                            px->snapshot->image_bytes + px->snapshot->value_bytes),
+                                .encoded_bytes = SNAPSHOT_HEADER_BYTES + (state == COPY_IS_SMALL ? (uint32_t)bytes : 0),
                                 .body = px->snapshot,
                                 .body_bytes = size_of(px->snapshot)});
+    px_note_backlog(node, px, peer, from, px->log.first - 1);
 }
 
 void px_on_snapshot(struct node *node, struct paxos *px, const struct message *message) {
@@ -99,6 +113,9 @@ void px_on_snapshot(struct node *node, struct paxos *px, const struct message *m
     assert(px->log.first == px->applied + 1); /* older values of the slots that it covers are gone */
     if (px->role == PX_LEADER && state->slot > px->known_decided) { /* another leader has filled its slots */
         px_become_follower(node, px, NODE_NONE);
+    }
+    if (message->encoded_bytes == SNAPSHOT_HEADER_BYTES) {
+        node_disk_in_place(node);
     }
     save(node, px);
     px_go_on_learning(node, px);

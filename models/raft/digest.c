@@ -134,6 +134,14 @@ bool rf_digest(const struct node *node, const void *state, const struct message 
         const struct rf_entry *entry = rf_entry_at(raft, index);
         *hash = probe_hash(probe_hash(*hash, entry->term), rf_entry_hash(entry));
     }
+    for (uint32_t i = 0; i < raft->early_count; i++) {
+        uint64_t early;
+        digest_message(node, &raft->early[i].message, &early);
+        *hash = probe_hash(probe_hash(*hash, early), raft->early[i].due_at == SIM_NEVER);
+    }
+    if (rf_params(node)->keeps_early) {
+        *hash = probe_hash(*hash, raft->matched_term == raft->ballot.term);
+    }
     bool leads = raft->role == RF_LEADER, stands = raft->role == RF_CANDIDATE || raft->role == RF_PRE_CANDIDATE;
     *hash = probe_hash(*hash, leads ? digest_leader(node, raft) : stands ? raft->ballot.granted : 0);
     return raft->watches.count == 0 && (leads || raft->reads.count == 0) && raft->snapshot == NULL &&

@@ -1,8 +1,8 @@
 /* Messages in flight to a follower, and when the leader considers them lost.
  *
  * Real leaders have one stream to each follower: data arrives once and in order, however long it waits to leave the
- * machine, and only a broken connection makes the leader send it again. On a network that keeps no order, a message
- * that fits into a packet overtakes longer ones. The follower refuses it, because it lacks the entries before it.
+ * machine, and only a broken connection makes the leader send it again. On a network that keeps no order, a short
+ * message may overtake a long one. The follower refuses it, because it lacks the entries before it.
  * Nothing is lost then: when the long message is acknowledged, the leader sends only the short one again. It considers
  * a long message lost when its reply is overdue, counted from when it left the machine, and waits longer each time, as
  * TCP does (RFC 6298, 5.5). */

@@ -57,21 +57,18 @@ struct rf_append_reply {
     sim_time booted_at; /* tells the leader of a restart, as a new connection would; it takes no room on the wire */
 };
 
-/* A part of a snapshot's image (Raft 7, figure 13). */
+/* A snapshot's image (Raft 7, figure 13). The chunks of a large one have come before it, as a copy (node_copy). */
 struct rf_install {
     uint64_t term;
     uint64_t snapshot_index;
+    uint64_t is_copied;
     uint64_t image_bytes;
-    uint64_t chunk, chunk_count;
-    uint64_t offset, count; /* bytes of the image that this chunk holds */
-    uint8_t bytes[];
+    uint8_t image[];
 };
 
 struct rf_install_reply {
     uint64_t term;
     uint64_t snapshot_index;
-    uint64_t wanted;      /* the next chunk that the follower wants */
-    uint64_t chunk;       /* the chunk that this replies to */
     uint64_t match_index; /* at least snapshot_index once the log is durable up to there; 0 before */
 };
 

@@ -114,7 +114,7 @@ const struct parameter rf_parameters[] = {
         struct rf_params, snapshot_trailing, "100", 0, 1e9,
         "With snapshot_every: number of entries before a snapshot that are kept for followers that lag slightly."),
     SPACELIKE_PARAM_BYTES(struct rf_params, snapshot_chunk, "64KiB", 1024, 1 << 30,
-                          "With snapshot_every: maximum size of a snapshot chunk."),
+                          "Maximum size of a chunk of a snapshot, or of the data for a new member."),
     SPACELIKE_PARAM_CHOICE(struct rf_params, membership, "single", membership_choices, membership_meanings,
                            "How the set of voters changes."),
     SPACELIKE_PARAM_COUNT(
@@ -166,6 +166,9 @@ const struct parameter rf_parameters[] = {
                              "up to twice as long. 0s: it waits for a heartbeat. Consul: 50 ms."),
     SPACELIKE_PARAM_FLAG(struct rf_params, stops_at_once, "false",
                          "Whether a leader that is asked to stop does so without handing over, as in Consul."),
+    SPACELIKE_PARAM_FLAG(struct rf_params, keeps_early, "false",
+                         "Whether a follower keeps an append that has overtaken another one, and refuses it only after "
+                         "a quarter of a heartbeat. Version 2 turns it on where the file states a random latency."),
     {.name = NULL},
 };
 

@@ -40,6 +40,7 @@ struct rf_params {
     bool polls_leader;
     sim_time announce_after; /* 0: a commit waits for the next entries or heartbeat */
     bool stops_at_once;
+    bool keeps_early;
 };
 
 const struct rf_params *rf_params(const struct node *node);

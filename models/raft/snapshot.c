@@ -40,9 +40,17 @@ void rf_release_snapshot(struct node *node, struct rf_snapshot *snapshot) {
 
 /* ---- Taking a snapshot ---- */
 
-/* State and position are one record, so that no crash can keep one without the other. */
+/* State and position are one record, so that no crash can keep one without the other. A database has the state
+ * on disk already, so a node that has one neither writes the values again, nor reads them at a restart. */
 static void save(struct node *node, struct raft *raft) {
-    node_disk_extra(node, (size_t)raft->snapshot->value_bytes);
+    const bool has_database = rf_params(node)->save_every > 0;
+    if (!has_database) {
+        node_disk_extra(node, (size_t)raft->snapshot->value_bytes);
+    }
+    if (has_database || raft->is_snapshot_copied) {
+        node_disk_in_place(node);
+    }
+    raft->is_snapshot_copied = false;
     raft->snapshot_ticket =
         node_record_put(node, RF_RECORD_SNAPSHOT, &raft->snapshot->position, rf_image_bytes(raft->snapshot));
     raft->is_save_due = false;
@@ -77,10 +85,9 @@ static uint64_t trim_limit(const struct node *node, const struct raft *raft) {
     }
     for (uint32_t i = 0; i < raft->peer_count; i++) {
         const struct rf_peer *peer = &raft->peers[i];
-        sim_time silence = node_monotonic(node) - (sim_time)peer->marks[RF_MARK_HEARD];
-        if (peer->shipped != NULL && silence < 2 * params->election_timeout[1] &&
-            limit > peer->shipped->position.index) {
-            limit = peer->shipped->position.index;
+        const uint64_t needed = peer->shipped != NULL ? peer->shipped->position.index : peer->marks[RF_MARK_MATCH];
+        if ((peer->shipped != NULL || peer->holds_log) && rf_is_responsive(node, peer) && limit > needed) {
+            limit = needed;
         }
     }
     return limit;

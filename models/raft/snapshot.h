@@ -28,14 +28,6 @@ struct rf_snapshot {
                              lived_since */
 };
 
-/* A snapshot that is being received. */
-struct rf_incoming {
-    uint64_t term, index; /* term of the sending leader; index of the snapshot, 0: none */
-    uint64_t wanted;      /* the next chunk */
-    uint64_t image_bytes;
-    uint8_t *image;
-};
-
 struct rf_peer;
 
 void rf_take_snapshot(struct node *node, struct raft *raft);
@@ -53,13 +45,17 @@ struct rf_snapshot *rf_snapshot_of_image(struct node *node, const void *image, s
 /* ---- state_encoding.c: the state as a flat image ---- */
 struct rf_snapshot *rf_image_of_state(struct node *node, const struct raft *raft);
 void rf_state_of_image(struct node *node, struct raft *raft, const struct rf_snapshot *snapshot);
+uint64_t rf_existing_bytes(const struct node *node, const struct rf_snapshot *snapshot); /* of keys that it lacks */
 bool rf_is_sound(const struct rf_snapshot *snapshot);
 uint64_t rf_state_hash(const struct raft *raft); /* independent of the order in its tables */
 
 /* ---- snapshot_send.c, snapshot_receive.c: InstallSnapshot, the leader's side and the follower's ---- */
 bool rf_needs_snapshot(const struct raft *raft, const struct rf_peer *peer);
-/* Begins a transfer, or sends a lost chunk again. */
+/* Begins a transfer, completes it, or sends its last message again. */
 void rf_ship_snapshot(struct node *node, struct raft *raft, uint32_t to);
+void rf_end_shipping(struct node *node, struct raft *raft, uint32_t to);
+void rf_note_empty_log(struct node *node, struct raft *raft, uint32_t to); /* a new member then needs a copy first */
+bool rf_is_responsive(const struct node *node, const struct rf_peer *peer);
 void rf_note_boot(const struct node *node, struct rf_peer *peer, sim_time booted_at);
 void rf_on_install_reply(struct node *node, struct raft *raft, const struct message *message);
 void rf_on_install(struct node *node, struct raft *raft, const struct message *message);

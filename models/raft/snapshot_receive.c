@@ -2,7 +2,6 @@
 #include "models/raft/raft.h"
 
 #include <assert.h>
-#include <string.h>
 
 static void send_reply(struct node *node, const struct raft *raft, node_id to, disk_ticket ticket,
                        struct rf_install_reply reply) {
@@ -12,27 +11,6 @@ static void send_reply(struct node *node, const struct raft *raft, node_id to, d
                                     .encoded_bytes = RF_HEADER_BYTES + 4 * RF_NUMBER_BYTES,
                                     .body = &reply,
                                     .body_bytes = sizeof reply});
-}
-
-/* Two leaders may encode the same snapshot in a different order, so a transfer starts from scratch with a new
- * leader, as it does with another snapshot. A late chunk of an older transfer changes nothing. */
-static bool take_chunk(struct node *node, struct raft *raft, const struct rf_install *install) {
-    struct rf_incoming *incoming = &raft->incoming;
-    if (install->term == incoming->term && install->snapshot_index < incoming->index) {
-        return false;
-    }
-    if (install->term != incoming->term || install->snapshot_index != incoming->index) {
-        node_free(node, incoming->image);
-        *incoming = (struct rf_incoming){.term = install->term,
-                                         .index = install->snapshot_index,
-                                         .image_bytes = install->image_bytes,
-                                         .image = node_alloc(node, (size_t)install->image_bytes)};
-    }
-    if (install->chunk == incoming->wanted) {
-        memcpy(incoming->image + install->offset, install->bytes, (size_t)install->count);
-        incoming->wanted++;
-    }
-    return incoming->wanted == install->chunk_count;
 }
 
 /* Figure 13, 6 and 7: if the log has an entry with the index and term of the snapshot's last one, the entries after
@@ -80,7 +58,7 @@ void rf_answer_installed(struct node *node, struct raft *raft) {
 
 void rf_on_install(struct node *node, struct raft *raft, const struct message *message) {
     const struct rf_install *chunk = message->body;
-    struct rf_install_reply reply = {.snapshot_index = chunk->snapshot_index, .chunk = chunk->chunk};
+    struct rf_install_reply reply = {.snapshot_index = chunk->snapshot_index};
     if (chunk->term < raft->ballot.term) {
         send_reply(node, raft, message->from, 0, reply);
         return;
@@ -92,21 +70,13 @@ void rf_on_install(struct node *node, struct raft *raft, const struct message *m
     if (chunk->snapshot_index <= raft->commit_index) {
         /* This node already has everything in the snapshot, durable or being written. */
         rf_bug_drop_after_snapshot(node, raft, chunk->snapshot_index);
-        reply.wanted = chunk->chunk;
         reply.match_index = rf_durable_index(node, raft, chunk->snapshot_index);
         send_reply(node, raft, message->from, 0, reply);
         return;
     }
-    if (!take_chunk(node, raft, chunk)) {
-        reply.wanted = raft->incoming.wanted;
-        send_reply(node, raft, message->from, 0, reply);
-        return;
-    }
-    struct rf_incoming *incoming = &raft->incoming;
-    struct rf_snapshot *snapshot = rf_snapshot_of_image(node, incoming->image, (size_t)incoming->image_bytes);
-    node_free(node, incoming->image);
-    *incoming = (struct rf_incoming){0};
+    struct rf_snapshot *snapshot = rf_snapshot_of_image(node, chunk->image, (size_t)chunk->image_bytes);
     if (snapshot) {
+        raft->is_snapshot_copied = chunk->is_copied != 0;
         install(node, raft, snapshot);
     }
 }

@@ -1,80 +1,130 @@
 /* InstallSnapshot, the leader's side (Raft 7, figure 13): a follower that lacks entries which the leader has dropped
  * gets the snapshot, chunk by chunk, and then the entries after it.
  *
- * One chunk is in flight at a time. The leader sends it again when its reply is overdue (in_flight.c). The reply
- * names the next chunk wanted, so a transfer resumes after a loss, and starts from scratch at a restarted follower.
- * A transfer that has begun is completed, even when there is a newer snapshot. */
+ * The chunks are a copy (node_copy), which starts from scratch at a restarted follower. One message completes it, and
+ * the leader sends that again when its reply is overdue (in_flight.c). While the follower replies, a transfer is
+ * completed even if there is a newer snapshot.
+ *
+ * The scenario's existing data is older than the log. So a new member needs a copy of it even without a snapshot. */
 #include "models/raft/raft.h"
 
 #include <assert.h>
 #include <string.h>
 
 bool rf_needs_snapshot(const struct raft *raft, const struct rf_peer *peer) {
-    return peer->shipped != NULL || peer->next_index < raft->log.first;
+    return peer->shipped != NULL || peer->awaits_data || peer->next_index < raft->log.first;
 }
 
-/* In chunks, as everywhere on the wire, values count with their nominal size. */
-static uint64_t wire_bytes(const struct rf_snapshot *snapshot) {
-    return rf_image_bytes(snapshot) + snapshot->value_bytes;
+bool rf_is_responsive(const struct node *node, const struct rf_peer *peer) {
+    const sim_time silence = node_monotonic(node) - (sim_time)peer->marks[RF_MARK_HEARD];
+    return silence < 2 * rf_params(node)->election_timeout[1];
 }
 
-static uint64_t chunk_count(const struct node *node, const struct rf_snapshot *snapshot) {
-    uint64_t chunk = (uint64_t)rf_params(node)->snapshot_chunk;
-    return (wire_bytes(snapshot) + chunk - 1) / chunk;
-}
-
-static uint64_t part(uint64_t whole, uint64_t chunk, uint64_t count) {
-    return (uint64_t)((unsigned __int128)whole * chunk / count);
-}
-
-static void send_chunk(struct node *node, struct raft *raft, uint32_t to) {
+void rf_end_shipping(struct node *node, struct raft *raft, uint32_t to) {
     struct rf_peer *peer = &raft->peers[to];
-    const struct rf_snapshot *snapshot = peer->shipped;
-    uint64_t count = chunk_count(node, snapshot), whole = rf_image_bytes(snapshot);
-    uint64_t offset = part(whole, peer->chunk, count);
-    uint64_t bytes = part(whole, peer->chunk + 1, count) - offset;
-    assert(peer->chunk < count && offset + bytes <= whole);
+    rf_release_snapshot(node, peer->shipped);
+    peer->shipped = NULL;
+    peer->awaits_data = false;
+    node_copy_end(node, node_peer(node, to));
+}
+
+static enum copy_state copy_to(struct node *node, struct raft *raft, uint32_t to, uint64_t index, uint64_t bytes) {
+    const enum copy_state state =
+        node_copy(node, (struct copy_order){.to = node_peer(node, to),
+                                            .type = RF_INSTALL,
+                                            .id = index,
+                                            .bytes = bytes,
+                                            .chunk_bytes = (uint64_t)rf_params(node)->snapshot_chunk,
+                                            .has_no_message = index == 0});
+    if (state == COPY_RUNS) {
+        raft->peers[to].holds_log = true;
+    }
+    return state;
+}
+
+/* ---- The data from before the log ---- */
+
+static bool was_always_member(const struct raft *raft, uint32_t index) {
+    for (uint32_t i = 0; i < raft->config_count; i++) {
+        const struct rf_members *members = &raft->configs[i].members;
+        if (((members->voters | members->outgoing | members->learners) >> index & 1) == 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static void copy_existing_data(struct node *node, struct raft *raft, uint32_t to) {
+    raft->peers[to].awaits_data = copy_to(node, raft, to, 0, node_existing_bytes(node, NULL, 0, 0)) == COPY_RUNS;
+}
+
+void rf_note_empty_log(struct node *node, struct raft *raft, uint32_t to) {
+    if (raft->log.first == 1 && !was_always_member(raft, to)) {
+        copy_existing_data(node, raft, to);
+    }
+}
+
+/* ---- Snapshots ---- */
+
+/* As everywhere on the wire, values count with their nominal size. */
+static void begin_shipping(struct node *node, struct raft *raft, uint32_t to) {
+    struct rf_peer *peer = &raft->peers[to];
+    rf_end_shipping(node, raft, to);
+    peer->shipped = raft->snapshot;
+    peer->shipped->references++;
+    peer->shipped_bytes =
+        rf_image_bytes(peer->shipped) + peer->shipped->value_bytes + rf_existing_bytes(node, peer->shipped);
+    peer->install_sent_at = SIM_NEVER;
+    peer->in_flight_count = 0;
+}
+
+static void send_install(struct node *node, struct raft *raft, uint32_t to, bool is_copied) {
+    struct rf_peer *peer = &raft->peers[to];
+    const size_t bytes = (size_t)rf_image_bytes(peer->shipped);
+    const uint64_t on_wire = is_copied ? 0 : peer->shipped_bytes;
+    assert(on_wire <= (uint64_t)rf_params(node)->snapshot_chunk);
     struct rf_install *install = node_alloc(node, sizeof *install + bytes);
     *install = (struct rf_install){.term = raft->ballot.term,
-                                   .snapshot_index = snapshot->position.index,
-                                   .image_bytes = whole,
-                                   .chunk = peer->chunk,
-                                   .chunk_count = count,
-                                   .offset = offset,
-                                   .count = bytes};
-    memcpy(install->bytes, (const uint8_t *)&snapshot->position + offset, bytes);
-    uint64_t on_wire =
-        part(wire_bytes(snapshot), peer->chunk + 1, count) - part(wire_bytes(snapshot), peer->chunk, count);
+                                   .snapshot_index = peer->shipped->position.index,
+                                   .is_copied = is_copied,
+                                   .image_bytes = bytes};
+    memcpy(install->image, &peer->shipped->position, bytes);
     rf_send(node, raft, node_peer(node, to),
             (struct outgoing){.type = RF_INSTALL,
                               .encoded_bytes = (uint32_t)(RF_HEADER_BYTES + 6 * RF_NUMBER_BYTES + on_wire),
                               .body = install,
                               .body_bytes = sizeof *install + bytes});
     node_free(node, install);
-    peer->chunk_sent_at = node_monotonic(node);
+    peer->install_sent_at = node_monotonic(node);
 }
 
 void rf_ship_snapshot(struct node *node, struct raft *raft, uint32_t to) {
     struct rf_peer *peer = &raft->peers[to];
+    if (peer->awaits_data && raft->log.first == 1) {
+        copy_existing_data(node, raft, to);
+        return;
+    }
     if (raft->snapshot == NULL) {
         return; /* the log is trimmed but there is no snapshot, so the disk must have lost it */
     }
-    if (peer->shipped == NULL) {
-        peer->shipped = raft->snapshot;
-        peer->shipped->references++;
-        peer->chunk = 0;
-        peer->in_flight_count = 0;
-        send_chunk(node, raft, to);
-    } else if (node_monotonic(node) - peer->chunk_sent_at >= peer->retransmit_timeout) {
-        /* A follower that replies but lacks the chunk may still get it: the chunk is large, and may still be queued at
-         * the sender. */
-        bool is_alive = (sim_time)peer->marks[RF_MARK_HEARD] > peer->chunk_sent_at;
+    const bool is_stuck = peer->install_sent_at == SIM_NEVER && !rf_is_responsive(node, peer);
+    if (peer->shipped == NULL || (is_stuck && peer->shipped != raft->snapshot)) {
+        begin_shipping(node, raft, to);
+    }
+    const enum copy_state state = copy_to(node, raft, to, peer->shipped->position.index, peer->shipped_bytes);
+    if (state == COPY_RUNS) {
+        peer->install_sent_at = SIM_NEVER;
+    } else if (peer->install_sent_at == SIM_NEVER) {
+        send_install(node, raft, to, state == COPY_IS_DONE);
+    } else if (node_monotonic(node) - peer->install_sent_at >= peer->retransmit_timeout) {
+        /* A follower that replies may still be writing the snapshot. */
+        bool is_alive = (sim_time)peer->marks[RF_MARK_HEARD] > peer->install_sent_at;
         peer->retransmit_timeout = is_alive ? 2 * peer->retransmit_timeout : rf_params(node)->election_timeout[0];
-        send_chunk(node, raft, to);
+        send_install(node, raft, to, state == COPY_IS_DONE);
     }
 }
 
-/* Chunks that were lost in a crash say nothing about the link, so the timeout must not stay doubled for them. */
+/* Messages that were lost in a crash say nothing about the link, so the timeout must not stay doubled for them. */
 void rf_note_boot(const struct node *node, struct rf_peer *peer, sim_time booted_at) {
     if (booted_at > peer->booted_at) {
         peer->booted_at = booted_at;
@@ -98,28 +148,20 @@ void rf_on_install_reply(struct node *node, struct raft *raft, const struct mess
     if (peer->shipped == NULL || peer->shipped->position.index != reply->snapshot_index) {
         return;
     }
-    if (reply->chunk == peer->chunk) {
-        rf_update_retransmit_timeout(node, peer, node_monotonic(node) - peer->chunk_sent_at);
+    if (peer->install_sent_at != SIM_NEVER) {
+        rf_update_retransmit_timeout(node, peer, node_monotonic(node) - peer->install_sent_at);
     }
     if (reply->match_index >= reply->snapshot_index) {
         /* If the log no longer reaches back to this snapshot, a newer snapshot follows. */
         if (reply->match_index + 1 < raft->log.first) {
             node_probe(node, PROBE_MEASURE, RF_METRIC_OUTDATED, 1, 1);
         }
-        rf_release_snapshot(node, peer->shipped);
-        peer->shipped = NULL;
+        rf_end_shipping(node, raft, from);
         rf_advance_peer(node, raft, from, reply->match_index);
         if (raft->role == RF_LEADER) {
             rf_replicate(node, raft);
             rf_go_on_with_transfer(node, raft);
             rf_go_on_with_change(node, raft);
         }
-        return;
-    }
-    /* Only a reply to the chunk in flight, or a late reply that reports more progress, has new information. */
-    bool is_new = reply->chunk == peer->chunk || reply->wanted > peer->chunk;
-    if (is_new && reply->wanted != peer->chunk && reply->wanted < chunk_count(node, peer->shipped)) {
-        peer->chunk = reply->wanted;
-        send_chunk(node, raft, from);
     }
 }

@@ -111,6 +111,10 @@ struct rf_snapshot *rf_image_of_state(struct node *node, const struct raft *raft
 
 /* ---- Reading ---- */
 
+uint64_t rf_existing_bytes(const struct node *node, const struct rf_snapshot *snapshot) {
+    return node_existing_bytes(node, snapshot->words, (size_t)snapshot->slot_count, SLOT_WORDS * sizeof(uint64_t));
+}
+
 /* Undetected disk corruption may have changed any word. */
 bool rf_is_sound(const struct rf_snapshot *snapshot) {
     uint64_t left = snapshot->word_count;

@@ -402,6 +402,30 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
          .meaning = "The system does not wait for its disks, and a fault of this run cuts the power. Writes of the "
                     "last moments can be lost.",
          .advice = "Let it sync before it acknowledges, or keep copies on nodes that do not fail together."},
+    [FINDING_REORDERING] =
+        {.name = "reordering",
+         .level = FINDING_NOTE,
+         .sentence = "a random latency reorders messages, which slows {subject}. Real servers keep the order: "
+                     "--set network.ordered=true",
+         .meaning = "Followers refuse entries that have overtaken others, and each refusal costs two round trips. That "
+                    "has taken a tenth of the run or more.",
+         .advice = "Set \"ordered\" or the transport \"tcp\" in \"network\", unless your system sends datagrams."},
+    [FINDING_LIGHT_COPY] =
+        {.name = "light-copy",
+         .level = FINDING_NOTE,
+         .sentence = "a node of {subject} copies only the data that this run has written. To give the store its real "
+                     "size, state \"existing_keys\"",
+         .meaning = "A node has got a snapshot, or has joined. The time for that depends on the size of the store, "
+                    "which the scenario does not state.",
+         .advice = "State \"existing_keys\" and \"value_size\" in the workload, and a \"bandwidth\" in the network."},
+    [FINDING_NO_CONGESTION] =
+        {.name = "no-congestion-control",
+         .level = FINDING_NOTE,
+         .sentence = "{subject} sends bulk data over TCP with loss, which can be much slower than here: models have "
+                     "neither packets nor congestion control",
+         .meaning = "A model loses whole messages, and sends them again at full speed. Real TCP loses packets, so a "
+                    "long message meets a loss more often, and each loss slows the connection.",
+         .advice = "Measure what one connection carries on that link, and state it as the link's \"bandwidth\"."},
     [FINDING_STALE_BOUND] = {.name = "stale-bound",
                              .level = FINDING_NOTE,
                              .unit = FINDING_SHARE,

@@ -205,6 +205,7 @@ struct cluster *cluster_new(struct world *world, const struct cluster_config *co
     world_on(world, EVENT_READ, on_read, cluster);
     world_on(world, EVENT_RESTART, on_restart, cluster);
     world_on(world, EVENT_ALARM, on_alarm, cluster);
+    world_on(world, EVENT_COPY, copy_on_event, cluster);
     return cluster;
 }
 
@@ -647,7 +648,7 @@ bool cluster_event_is_delivery(const struct event *event, node_id *from) {
 }
 
 bool cluster_event_is_own(const struct event *event) {
-    return event->kind >= EVENT_DELIVER && event->kind <= EVENT_ALARM;
+    return event->kind >= EVENT_DELIVER && event->kind <= EVENT_COPY;
 }
 
 void cluster_name_kind(struct cluster *cluster, uint8_t kind, const char *what) {
@@ -675,6 +676,10 @@ void cluster_describe(const struct cluster *cluster, sim_time at, const struct e
         break;
     case EVENT_SEGMENT:
         snprintf(text, size, "%.9f s  %s from %s has reached %s", seconds, cluster->type_names[event->small],
+                 cluster_name(cluster, (node_id)(event->word >> 32)), node);
+        break;
+    case EVENT_COPY:
+        snprintf(text, size, "%.9f s  %s copies data to %s", seconds,
                  cluster_name(cluster, (node_id)(event->word >> 32)), node);
         break;
     case EVENT_RESEND:

@@ -40,6 +40,12 @@ struct use_config {
     const uint32_t *by_node;
 };
 
+/* Keys that hold a value when the run begins: first..first+count-1. */
+struct data_range {
+    uint64_t first, count;
+    uint32_t value_bytes;
+};
+
 struct system_config {
     const char *name;
     const struct model *model;
@@ -68,6 +74,14 @@ struct system_config {
 
     double port_bits_per_second; /* speed of each node's port, in each direction; 0: the network's base speed */
 
+    bool uses_tcp; /* its links have TRANSPORT_RECONNECTING_TCP, because the scenario states no transport */
+
+    /* The stated "existing_keys" that reach the system, without overlaps, and the share of them that it holds. */
+    const struct data_range *existing;
+    uint32_t existing_count;
+    double existing_share;
+    bool is_replicated; /* a replicated store: requests and its protocol take turns at the cores */
+
     uint32_t cores;
     struct dist service;              /* default service time, for inputs without a service time of their own */
     const struct dist *type_services; /* one per message type of the model; NULL: `service` for all */
@@ -88,12 +102,6 @@ struct system_config {
     uint32_t use_count;
 };
 
-/* Keys that hold a value when the run begins: first..first+count-1. */
-struct data_range {
-    uint64_t first, count;
-    uint32_t value_bytes;
-};
-
 /* ---- Network ---- */
 
 /* Bits for the properties that are set. More specific settings take precedence, property by property. */
@@ -106,7 +114,11 @@ enum {
     PATH_TRANSPORT = 32
 };
 
-enum transport { TRANSPORT_DATAGRAM, TRANSPORT_TCP };
+enum transport {
+    TRANSPORT_DATAGRAM,
+    TRANSPORT_TCP,
+    TRANSPORT_RECONNECTING_TCP /* as products use it: they replace a connection that is stuck. No scenario names it */
+};
 
 struct path_config {
     uint32_t given;         /* PATH_* bits */

@@ -71,7 +71,7 @@ bool cluster_digest_event(const struct cluster *cluster, const struct event *eve
         return digest_packet(cluster, event->payload, event->node, hash);
     }
     *hash = hash_words(0, (const uint64_t[]){event->kind, event->small, event->word}, 3);
-    return event->kind != EVENT_SEGMENT && event->kind != EVENT_RESEND;
+    return event->kind != EVENT_SEGMENT && event->kind != EVENT_RESEND && event->kind != EVENT_COPY;
 }
 
 bool cluster_ignores(const struct cluster *cluster, const struct event *event) {

@@ -45,6 +45,7 @@ struct event_summary cluster_event_summary(const struct cluster *cluster, const 
     case EVENT_LEAVE:
     case EVENT_SEGMENT:
     case EVENT_RESEND:
+    case EVENT_COPY:
         return summary_of_message(cluster, event);
     case EVENT_TIMER:
         summary.kind = EVENT_SUMMARY_TIMER;

@@ -40,13 +40,25 @@ static void lay_over(struct path_config *path, const struct path_config *over) {
     path->given |= over->given;
 }
 
+static bool uses_tcp(const struct cluster *cluster, node_id endpoint) {
+    return endpoint < cluster->node_count && cluster->nodes[endpoint].system->uses_tcp;
+}
+
+/* Each of the shared paths is followed by the same path over TCP. */
+static void add_tcp_path(struct path_config *paths) {
+    paths[1] = paths[0];
+    paths[1].transport = TRANSPORT_RECONNECTING_TCP;
+    paths[1].ordered = true;
+}
+
 static const struct path_config *region_path(struct cluster *cluster, node_id from, node_id to) {
     const struct network_config *config = cluster->config->network;
     uint32_t a = cluster->regions[from], b = cluster->regions[to];
+    const bool is_tcp = uses_tcp(cluster, from) || uses_tcp(cluster, to);
     if (a == CONFIG_NO_REGION || b == CONFIG_NO_REGION) {
-        return &cluster->net.plain_path;
+        return &cluster->net.plain_paths[is_tcp];
     }
-    return &cluster->net.region_paths[a * config->region_count + b];
+    return &cluster->net.region_paths[a * config->region_count + b][is_tcp];
 }
 
 /* The path of one link. The link gets its own copy only if "links" contains settings for that link. */
@@ -71,16 +83,18 @@ static void init_region_paths(struct cluster *cluster) {
     const struct network_config *config = cluster->config->network;
     uint32_t count = config->region_count;
     struct net *net = &cluster->net;
-    net->plain_path = config->base;
-    net->plain_path.bits_per_second = 0; /* the bandwidth in the base settings applies to ports, not links */
+    net->plain_paths[0] = config->base;
+    net->plain_paths[0].bits_per_second = 0; /* the bandwidth in the base settings applies to ports, not links */
+    add_tcp_path(net->plain_paths);
     net->region_paths = arena_alloc(cluster->arena, (size_t)count * count * sizeof *net->region_paths);
     for (uint32_t i = 0; i < count * count; i++) {
-        net->region_paths[i] = net->plain_path;
+        net->region_paths[i][0] = net->plain_paths[0];
         struct dist one_way = dist_constant(config->round_trip[i] / 2);
         if (config->region_jitter.kind != DIST_CONSTANT || config->region_jitter.a > 0) {
             one_way = (struct dist){.kind = DIST_SHIFTED, .a = one_way.a, .count = 1, .parts = &config->region_jitter};
         }
-        net->region_paths[i].latency = one_way;
+        net->region_paths[i][0].latency = one_way;
+        add_tcp_path(net->region_paths[i]);
     }
 }
 

@@ -6,8 +6,8 @@
  * last ones are still leaving.
  *
  * A message that fits in one packet does not wait behind long messages on other connections: it is sent between their
- * packets, as in fair queueing (RFC 8290), and delays them by its own transmission time. On an ordered link or a TCP
- * connection, it waits for the earlier messages of that connection, at both ports. */
+ * packets, as in fair queueing (RFC 8290), and delays them by its own transmission time. But it waits for the earlier
+ * messages of its own link, at both ports: bandwidth alone never reorders a link. */
 #include "sim/machine/internal.h"
 
 #include <assert.h>
@@ -18,8 +18,8 @@ enum { PACKET_BYTES = 1500 }; /* of Ethernet */
 struct link_queue {
     sim_time busy_until;  /* when the last bit will have passed a link that has a bandwidth of its own */
     sim_time long_out;    /* when the last message of more than one packet leaves the sender */
-    sim_time ordered_out; /* when the last ordered message leaves the sender */
-    sim_time ordered_in;  /* when the last ordered message has passed the receiver's port */
+    sim_time ordered_out; /* when the last message leaves the sender */
+    sim_time ordered_in;  /* when the last message has passed the receiver's port */
     uint8_t epoch;        /* epoch of the sender's port when a message last waited here */
 };
 
@@ -61,10 +61,6 @@ static struct link_queue *queue_of(struct cluster *cluster, struct link *link) {
     return link->queue;
 }
 
-static bool is_ordered(const struct path_config *path) {
-    return path->ordered || path->transport == TRANSPORT_TCP;
-}
-
 /* Returns when a message passes a port that would let it through at `alone`, if it must follow the message that passes
  * at `*last`. A message that passes at once has no event, so it would also overtake one that is due at this instant. */
 static sim_time keep_order(sim_time *last, sim_time now, sim_time alone, sim_time takes) {
@@ -88,9 +84,7 @@ sim_time port_leave(struct cluster *cluster, struct link *link, const struct pat
         queue->busy_until = time_add(later(begins, queue->busy_until), duration_of(bytes, path->bits_per_second));
         leaves = later(leaves, queue->busy_until);
     }
-    if (is_ordered(path)) {
-        leaves = keep_order(&queue_of(cluster, link)->ordered_out, now, leaves, duration_of(bytes, speed));
-    }
+    leaves = keep_order(&queue_of(cluster, link)->ordered_out, now, leaves, duration_of(bytes, speed));
     if (bytes > PACKET_BYTES) {
         struct link_queue *queue = queue_of(cluster, link);
         queue->long_out = later(queue->long_out, leaves);
@@ -98,14 +92,49 @@ sim_time port_leave(struct cluster *cluster, struct link *link, const struct pat
     return leaves;
 }
 
-sim_time port_enter(struct cluster *cluster, struct link *link, const struct path_config *path, uint32_t bytes) {
+sim_time port_enter(struct cluster *cluster, struct link *link, uint32_t bytes) {
     node_id to = (node_id)link->key;
     struct port_side *side = &cluster->ports[to].in;
     sim_time now = world_now(cluster->world), takes = duration_of(bytes, speed_of(cluster, to));
     sim_time *until = bytes > PACKET_BYTES ? &side->until : &side->short_until;
     *until = later(now, time_add(*until, takes));
     cluster->ports[to].in_time = time_add(cluster->ports[to].in_time, takes);
-    return is_ordered(path) ? keep_order(&queue_of(cluster, link)->ordered_in, now, *until, takes) : *until;
+    if (bytes <= PACKET_BYTES && side->until > now) {
+        side->until = time_add(side->until, takes);
+    }
+    return keep_order(&queue_of(cluster, link)->ordered_in, now, *until, takes);
+}
+
+/* Queues a chunk behind the work that ends at `*until`, and returns its own time. */
+static sim_time queue_chunk(sim_time *until, sim_time now, uint32_t bytes, double speed) {
+    const sim_time takes = duration_of(bytes, speed);
+    *until = time_add(later(now, *until), takes);
+    return takes;
+}
+
+/* A copy is a steady stream, so the receiver's port is charged when a chunk leaves, and not one latency later. */
+sim_time port_pass_chunk(struct cluster *cluster, struct link *link, const struct path_config *path, uint32_t bytes) {
+    const node_id from = (node_id)(link->key >> 32), to = (node_id)link->key;
+    const sim_time now = world_now(cluster->world);
+    struct port *sender = &cluster->ports[from], *receiver = &cluster->ports[to];
+    struct link_queue *queue = queue_of(cluster, link);
+    queue_chunk(&sender->out.until, now, bytes, speed_of(cluster, from));
+    queue_chunk(&queue->busy_until, now, bytes, path->bits_per_second);
+    receiver->in_time =
+        time_add(receiver->in_time, queue_chunk(&receiver->in.until, now, bytes, speed_of(cluster, to)));
+    return later(later(sender->out.until, queue->busy_until), receiver->in.until);
+}
+
+double port_speed(const struct cluster *cluster, const struct link *link, const struct path_config *path) {
+    const double speeds[] = {speed_of(cluster, (node_id)(link->key >> 32)), speed_of(cluster, (node_id)link->key),
+                             path->bits_per_second};
+    double slowest = 0;
+    for (size_t i = 0; i < sizeof speeds / sizeof speeds[0]; i++) {
+        if (speeds[i] > 0 && (slowest == 0 || speeds[i] < slowest)) {
+            slowest = speeds[i];
+        }
+    }
+    return slowest;
 }
 
 sim_time port_backlog(struct cluster *cluster, node_id from, node_id to) {

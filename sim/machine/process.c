@@ -332,6 +332,7 @@ static uint32_t end_process(struct node *node) {
     node->is_up = node->is_draining = node->is_leaving = false;
     node->role = ROLE_NONE;
     cores_clear(node);
+    copies_forget(node);
     uint32_t lost_writes = disk_crash(node);
     for (uint32_t i = 0; i < node->timer_count; i++) {
         timer_cancel(&node->timers[i].timer);

@@ -6,6 +6,9 @@
  * is missing (RFC 5681, with selective acknowledgements as in RFC 6675). Segments that arrived behind a missing one
  * wait for it. After MOST_TIMEOUTS timeouts in a row the connection is closed, and everything that waits in it is lost.
  *
+ * A product does not wait that long (TRANSPORT_RECONNECTING_TCP). It closes a connection that has been stuck for 5 s,
+ * as etcd does (ConnReadTimeout in rafthttp). Then it dials with each message, and drops those that do not get through.
+ *
  * Not modelled: the handshake (a connection exists when it is needed), windows (no sender is told to send less),
  * segments (each message is one segment, whatever its length), port time for retransmissions, and unnecessary copies of
  * late messages: a timeout that is shorter than a round trip costs nothing here. A machine that loses its power, or
@@ -17,6 +20,7 @@ enum { MOST_TIMEOUTS = 15 /* tcp_retries2 of Linux */, ENOUGH_LATER = 3 };
 enum resend { AFTER_TIMEOUT, AFTER_ACKNOWLEDGEMENT }; /* flags of an EVENT_RESEND */
 
 static const sim_time usual_least_timeout = 200 * SIM_MILLISECOND, most_timeout = 120 * SIM_SECOND;
+static const sim_time patience_of_products = 5 * SIM_SECOND;
 
 struct segment {
     struct segment *next;
@@ -25,7 +29,8 @@ struct segment {
     uint32_t attempts;
     sim_time sent, arrives; /* the last time */
     bool is_lost, is_received;
-    uint64_t cause; /* the recorder's id for the segment's cause */
+    bool is_adopted; /* it left as a plain message; such segments come first */
+    uint64_t cause;  /* the recorder's id for the segment's cause */
 };
 
 /* One direction of a connection between two endpoints. */
@@ -34,6 +39,8 @@ struct connection {
     sim_time round_trip, deviation; /* SRTT and RTTVAR of RFC 6298 */
     bool is_measured;               /* a message has been acknowledged since the connection was made */
     sim_time known_until;           /* the sender knows which of the segments sent up to this time are missing */
+    sim_time stuck_since;           /* when the first of the timeouts began */
+    bool is_dialling;               /* a product has closed the connection, and nothing has arrived since */
     uint32_t timeouts;              /* in a row */
     uint32_t later;                 /* number of segments that arrived while the first segment was missing */
     uint16_t turn;                  /* number of the newest scheduled retransmission; older ones are ignored */
@@ -62,10 +69,25 @@ static sim_time timeout_of(const struct connection *connection, const struct net
     return timeout < most_timeout ? timeout : most_timeout;
 }
 
+/* The time until the sender closes a connection that stays stuck. */
+static sim_time patience_left(const struct cluster *cluster, const struct link *link) {
+    const struct connection *connection = link->connection;
+    if (link->path->transport != TRANSPORT_RECONNECTING_TCP) {
+        return SIM_NEVER;
+    }
+    const sim_time stuck = world_now(cluster->world) - connection->stuck_since;
+    return stuck < patience_of_products ? patience_of_products - stuck : 0;
+}
+
 /* Schedules a retransmission, replacing any earlier one. */
 static void plan(struct cluster *cluster, const struct link *link, enum resend why) {
     struct connection *connection = link->connection;
     sim_time in = why == AFTER_TIMEOUT ? timeout_of(connection, cluster->config->network) : connection->round_trip / 2;
+    if (connection->timeouts == 0) {
+        connection->stuck_since = world_now(cluster->world);
+    } else if (in > patience_left(cluster, link)) {
+        in = patience_left(cluster, link);
+    }
     world_schedule(cluster->world, time_add(world_now(cluster->world), in),
                    (struct event){.kind = EVENT_RESEND,
                                   .flags = (uint8_t)why,
@@ -90,6 +112,7 @@ static void end_connection(struct cluster *cluster, const struct link *link) {
         cluster->traffic[segment->packet->system].messages_lost++;
         packet_release(cluster, segment->packet);
         segment->packet = NULL;
+        cluster->net.adopted_count -= segment->is_adopted;
         if (segment->is_lost || segment->is_received) { /* a segment that is still in flight is freed when it arrives */
             arena_free(cluster->arena, segment, sizeof *segment);
         }
@@ -112,6 +135,9 @@ static struct connection *connect(struct cluster *cluster, struct link *link, co
         connection = link->connection = arena_alloc(cluster->arena, sizeof *connection);
         connection->round_trip = usual < 1e17 ? 2 * (sim_time)usual : (sim_time)2e17;
         connection->deviation = connection->round_trip / 2; /* RFC 6298, 2.2: as after the handshake */
+        if (path->transport == TRANSPORT_RECONNECTING_TCP) {
+            connection->deviation /= 8; /* its earlier messages needed no segments, but were round trips too */
+        }
     } else if (!is_alive(cluster, link)) {
         end_connection(cluster, link);
     }
@@ -131,6 +157,9 @@ static void transmit(struct cluster *cluster, struct link *link, struct segment 
     segment->sent = world_now(cluster->world);
     segment->is_lost = net_loses(cluster, link, path, segment->packet, number, &segment->arrives);
     if (!segment->is_lost) {
+        if (path->transport == TRANSPORT_RECONNECTING_TCP && segment->arrives < link->last_delivery) {
+            segment->arrives = link->last_delivery; /* of the plain messages before it */
+        }
         world_schedule(cluster->world, segment->arrives,
                        (struct event){.kind = EVENT_SEGMENT,
                                       .small = (uint16_t)segment->packet->type,
@@ -157,6 +186,47 @@ void tcp_send(struct cluster *cluster, struct link *link, const struct path_conf
     }
     connection->last = segment;
     transmit(cluster, link, segment);
+    if (connection->is_dialling && connection->first->is_lost) {
+        end_connection(cluster, link);
+    }
+}
+
+bool tcp_is_idle(const struct link *link) {
+    return link->connection == NULL || (link->connection->first == NULL && !link->connection->is_dialling);
+}
+
+bool tcp_adopt(struct cluster *cluster, struct link *link, struct packet *packet, bool is_stopped) {
+    if (link->path->transport != TRANSPORT_RECONNECTING_TCP) {
+        return false;
+    }
+    struct connection *connection = connect(cluster, link, link->path);
+    struct segment **place = &connection->first;
+    while (*place != NULL && (*place)->is_adopted) {
+        place = &(*place)->next;
+    }
+    const bool is_first = place == &connection->first;
+    if (is_first && !is_stopped) {
+        return false;
+    }
+    struct segment *segment = arena_alloc(cluster->arena, sizeof *segment);
+    *segment = (struct segment){.next = *place,
+                                .packet = packet,
+                                .number = link->messages++,
+                                .attempts = 1,
+                                .is_lost = is_stopped,
+                                .is_received = !is_stopped,
+                                .is_adopted = true,
+                                .cause = cluster_wait_begins(cluster, WAIT_SEGMENT)};
+    *place = segment;
+    cluster->net.adopted_count++;
+    if (segment->next == NULL) {
+        connection->last = segment;
+    }
+    if (is_first) {
+        connection->later = 0;
+        plan(cluster, link, AFTER_TIMEOUT);
+    }
+    return true;
 }
 
 void tcp_resend(struct cluster *cluster, const struct event *event) {
@@ -168,6 +238,11 @@ void tcp_resend(struct cluster *cluster, const struct event *event) {
     bool is_timeout = event->flags == AFTER_TIMEOUT;
     if (!is_alive(cluster, link) || (is_timeout && connection->timeouts == MOST_TIMEOUTS)) {
         end_connection(cluster, link);
+        return;
+    }
+    if (is_timeout && patience_left(cluster, link) == 0) {
+        end_connection(cluster, link);
+        connection->is_dialling = true;
         return;
     }
     connection->timeouts += is_timeout;
@@ -190,6 +265,8 @@ static void hand_over(struct cluster *cluster, const struct link *link) {
     while (connection->first != NULL && connection->first->is_received) {
         struct segment *segment = connection->first;
         connection->first = segment->next;
+        connection->is_dialling = false;
+        cluster->net.adopted_count -= segment->is_adopted;
         cluster_wait_ends(cluster, WAIT_SEGMENT, segment->cause);
         net_hand_over(cluster, (node_id)link->key, segment->packet);
         arena_free(cluster->arena, segment, sizeof *segment);

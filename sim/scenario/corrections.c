@@ -138,6 +138,57 @@ static bool has_real_server(const struct scenario *scenario, const cJSON *root) 
     return real_server_is_near(root);
 }
 
+static bool has_product_with_tcp(const struct scenario *scenario, const cJSON *root) {
+    (void)scenario;
+    const cJSON *system, *systems = json_get(root, "systems");
+    cJSON_ArrayForEach(system, systems) {
+        if (like_product(system) != NULL && !like_product(system)->uses_udp) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_filled_window(const struct scenario *scenario, const cJSON *root) {
+    return scenario->version.suits_load && has_system(scenario, root, "raft paxos vr", NULL);
+}
+
+static bool keeps_early_appends(const struct scenario *scenario, const cJSON *root) {
+    return scenario->version.suits_load && has_system(scenario, root, "raft", "params.keeps_early");
+}
+
+static bool has_tikv(const struct scenario *scenario, const cJSON *root) {
+    (void)scenario;
+    return has_product(root, "tikv", "raft", 2);
+}
+
+static bool has_bandwidth(const struct scenario *scenario, const cJSON *root) {
+    (void)root;
+    bool has_port = scenario->network.base.bits_per_second > 0;
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        has_port = has_port || scenario->systems[i].port_bits_per_second > 0;
+    }
+    return has_port;
+}
+
+static bool has_waiting_inputs(const struct scenario *scenario, const cJSON *root) {
+    for (const struct system_config *it = scenario->systems; it < scenario->systems + scenario->system_count; it++) {
+        const bool has_service = json_get(json_get(json_get(root, "systems"), it->name), "service") != NULL;
+        if (has_service && (it->is_replicated || (it->nodes > 1 && it->cores > 1))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_faults_and_replicas(const struct scenario *scenario, const cJSON *root) {
+    return scenario->fault_count > 0 && has_system(scenario, root, "raft paxos zab leader quorum", NULL);
+}
+
+static bool has_etcd(const struct scenario *scenario, const cJSON *root) {
+    return has_product(root, "etcd", "raft", 1) || has_system(scenario, root, "raft", "params.save_every");
+}
+
 /* ---- The table ---- */
 
 const struct correction corrections[] = {
@@ -267,6 +318,54 @@ const struct correction corrections[] = {
      .file = "has real servers",
      .now = "has the windows, timers and recovery of Linux's TCP, and a different clock on each server",
      .touches = has_real_server,
+     .figures = FIGURES_ALL},
+    {.revision = 7,
+     .name = "product-transport",
+     .file = "has a product, and states no transport",
+     .now = "uses TCP, as the product does",
+     .touches = has_product_with_tcp,
+     .undone_by = "`\"transport\": \"datagram\"`"},
+    {.revision = 7,
+     .name = "sized-window",
+     .file = "has version 2, and `raft`, `paxos` or `vr`",
+     .now = "gets a `pipeline` that suits the round trip",
+     .touches = has_filled_window,
+     .undone_by = "a stated `pipeline`"},
+    {.revision = 7,
+     .name = "early-appends",
+     .file = "has version 2, `raft`, and a random latency",
+     .now = "has followers that keep an early append for a moment",
+     .touches = keeps_early_appends,
+     .undone_by = "`\"keeps_early\": false`"},
+    {.revision = 7,
+     .name = "tikv-window",
+     .file = "has several nodes of TiKV",
+     .now = "gets that product's `pipeline`",
+     .touches = has_tikv,
+     .figures = FIGURES_ALL},
+    {.revision = 7,
+     .name = "ordered-ports",
+     .file = "has a `bandwidth`",
+     .now = "keeps the order of each link in the ports",
+     .touches = has_bandwidth,
+     .figures = FIGURES_ALL},
+    {.revision = 7,
+     .name = "busy-cores",
+     .file = "gives replicas or peers a `service` time",
+     .now = "has [peers in order, fair turns and batches](../concepts/load.md#cores-and-queues)",
+     .touches = has_waiting_inputs,
+     .figures = FIGURES_ALL},
+    {.revision = 7,
+     .name = "catching-up",
+     .file = "has faults, and `raft`, `paxos`, `zab`, `leader` or `quorum`",
+     .now = "catches up as fast as ports and disks allow, and copies `existing_keys`",
+     .touches = has_faults_and_replicas,
+     .figures = FIGURES_OF_FAULTS | FIGURES_OF_ELECTIONS},
+    {.revision = 7,
+     .name = "etcd-snapshots",
+     .file = "has etcd, or `save_every`",
+     .now = "does not rewrite its database for a snapshot",
+     .touches = has_etcd,
      .figures = FIGURES_ALL},
 };
 const uint32_t correction_count = sizeof corrections / sizeof corrections[0];

@@ -250,6 +250,14 @@ void derive_set_tie_salt(cJSON *tree, uint64_t salt) {
     }
 }
 
+void derive_use_datagrams(cJSON *tree) {
+    cJSON *network = cJSON_GetObjectItemCaseSensitive(tree, "network");
+    if (network == NULL) {
+        network = designs_add(tree, "network", cJSON_CreateObject());
+    }
+    designs_add(network, "transport", cJSON_CreateString("datagram"));
+}
+
 void derive_set_title(cJSON *tree, const char *title) {
     if (json_get(tree, "title") == NULL) {
         cJSON_AddStringToObject(tree, "title", title);

@@ -49,6 +49,7 @@ cJSON *derive_workload(const cJSON *tree, uint32_t index);
 void derive_set_seed(cJSON *object, uint64_t seed);   /* of a tree, or of its "chance" */
 void derive_set_tie_salt(cJSON *tree, uint64_t salt); /* 0: the tree keeps its own */
 void derive_set_title(cJSON *tree, const char *title);
+void derive_use_datagrams(cJSON *tree); /* for a tree that states no transport: its products get no TCP */
 
 /* Adds a fault, which still lacks its kind, and returns it. `name` may be NULL. */
 cJSON *derive_add_fault(cJSON *tree, const char *name, sim_time at, sim_time length);

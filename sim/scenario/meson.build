@@ -20,6 +20,8 @@ sources = [
   'read/read_guesses.c',
   'read/read_inputs.c',
   'read/read_levels.c',
+  'read/existing_data.c',
+  'read/transport.c',
   'read/read_like.c',
   'read/read_messages.c',
   'read/read_mix.c',

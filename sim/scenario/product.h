@@ -106,6 +106,7 @@ struct product {
     const struct product_gap *not_modelled;
     const struct product_driver *driver; /* NULL: its clients are those of the model */
     enum product_leader leader;
+    bool uses_udp;       /* all others use TCP */
     bool is_for_regions; /* a design whose nodes are in several regions gets this row */
 };
 

@@ -195,6 +195,7 @@ static const struct product_setting tikv[] = {
     {"raft-election-timeout-ticks", "10 of 1 s", "\"election_timeout\": [\"10s\", \"20s\"]",
      "(random, up to twice as long)"},
     {"prevote", "true", "\"pre_vote\": true", NULL},
+    {"raft-max-inflight-msgs", "256", "\"pipeline\": 256", NULL},
     {"reads", "at the leader", "\"reads\": \"lease\", \"check_quorum\": true", NULL},
     END,
 };
@@ -907,20 +908,21 @@ static const struct product_driver prefetching_driver = {.batch = 64};
              [PRODUCT_YOURS] = "n read_level write_level scope placement members speculate_after",                     \
              [PRODUCT_INNER] = "coordinator forwarding ring",                                                          \
              [PRODUCT_UNKNOWN] = "timestamps hint_interval"}
-#define ONLY_TIMERS_OF_RAFT                                                                                            \
+#define ONLY_TIMERS_OF_RAFT(unknown)                                                                                   \
     {                                                                                                                  \
         [PRODUCT_OFF] = "read_leases polls_leader",                                                                    \
         [PRODUCT_YOURS] = "voters learners leaders witnesses follower_reads stale_reads staleness_bound",              \
-        [PRODUCT_INNER] = "max_clock_drift_ppm batch snapshot_every snapshot_trailing snapshot_chunk",                 \
+        [PRODUCT_INNER] = "max_clock_drift_ppm batch snapshot_every snapshot_trailing snapshot_chunk keeps_early",     \
         [PRODUCT_UNKNOWN] =                                                                                            \
-            ("pipeline membership joining writes_first announce_commits announce_after prompt_reads "                  \
-             "save_every fast_forward strict_reconfig heartbeats_wait trims_in_transfer stops_at_once")                \
+            (unknown "membership joining writes_first announce_commits announce_after prompt_reads "                   \
+                     "save_every fast_forward strict_reconfig heartbeats_wait trims_in_transfer stops_at_once")        \
     }
 #define HASHICORP_LEFT                                                                                                 \
     {                                                                                                                  \
         [PRODUCT_OFF] = "save_every fast_forward strict_reconfig leaders read_leases witnesses",                       \
         [PRODUCT_IDLE] = "prompt_reads staleness_bound", [PRODUCT_YOURS] = "voters learners",                          \
-        [PRODUCT_INNER] = "max_clock_drift_ppm snapshot_chunk announce_commits", [PRODUCT_UNKNOWN] = "joining"         \
+        [PRODUCT_INNER] = "max_clock_drift_ppm snapshot_chunk announce_commits keeps_early",                           \
+        [PRODUCT_UNKNOWN] = "joining"                                                                                  \
     }
 #define NO_LEVEL "statement_time deadlock_timeout connections "
 
@@ -1108,7 +1110,7 @@ const struct product product_table[] = {
      .left = {[PRODUCT_OFF] = "read_leases witnesses polls_leader stops_at_once",
               [PRODUCT_IDLE] = "max_clock_drift_ppm staleness_bound announce_after",
               [PRODUCT_YOURS] = "voters learners joining leaders",
-              [PRODUCT_INNER] = "batch snapshot_chunk membership"},
+              [PRODUCT_INNER] = "batch snapshot_chunk membership keeps_early"},
      .source =
          "etcd 3.6, Configuration options, https://etcd.io/docs/v3.6/op-guide/configuration/; etcd 3.4.23, "
          "etcdserver/raft.go, server.go, v3_server.go and mvcc/backend; client/v3, client.go, retry.go and resolver.go",
@@ -1140,7 +1142,7 @@ const struct product product_table[] = {
      .left = {[PRODUCT_OFF] = "read_leases witnesses polls_leader stops_at_once announce_after",
               [PRODUCT_IDLE] = "prompt_reads",
               [PRODUCT_YOURS] = "voters learners leaders staleness_bound",
-              [PRODUCT_INNER] = "max_clock_drift_ppm batch snapshot_every snapshot_trailing snapshot_chunk",
+              [PRODUCT_INNER] = "max_clock_drift_ppm batch snapshot_every snapshot_trailing snapshot_chunk keeps_early",
               [PRODUCT_UNKNOWN] = ("joining writes_first announce_commits save_every fast_forward strict_reconfig "
                                    "heartbeats_wait trims_in_transfer")},
      .source = "CockroachDB, Replication Layer, Follower Reads, Follow-the-Workload and Survival Goals, "
@@ -1166,7 +1168,7 @@ const struct product product_table[] = {
      .nodes = 3,
      .settings = tikv,
      .group_voters = 3,
-     .left = ONLY_TIMERS_OF_RAFT,
+     .left = ONLY_TIMERS_OF_RAFT(""),
      .source = "TiKV overview, https://github.com/pingcap/docs/blob/master/tikv-overview.md; config.rs of raftstore",
      .not_modelled = tikv_gaps},
     {.names = "yugabytedb",
@@ -1176,7 +1178,7 @@ const struct product product_table[] = {
      .nodes = 3,
      .settings = yugabytedb,
      .group_voters = 3,
-     .left = ONLY_TIMERS_OF_RAFT,
+     .left = ONLY_TIMERS_OF_RAFT("pipeline "),
      .source = "YugabyteDB, DocDB replication layer, https://docs.yugabyte.com/stable/architecture/docdb-replication; "
                "raft_consensus.cc",
      .not_modelled = yugabytedb_gaps},
@@ -1433,7 +1435,8 @@ const struct product product_table[] = {
               [PRODUCT_INNER] = "piggyback spread",
               [PRODUCT_UNKNOWN] = "target reconnect buddy"},
      .source = "memberlist 0.2, config.go, https://github.com/hashicorp/memberlist/blob/main/config.go",
-     .not_modelled = serf_gaps},
+     .not_modelled = serf_gaps,
+     .uses_udp = true},
     {.names = "snowflake ulid uuid",
      .model = "ids",
      .how = "with clocks that jump back, and workers with the same number",

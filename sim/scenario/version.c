@@ -11,6 +11,7 @@ static const struct scenario_version versions[SCENARIO_NEWEST_VERSION] = {
      .disk_sync = "{\"shifted\": {\"by\": \"0.5ms\", \"of\": {\"exponential\": {\"mean\": \"0.5ms\"}}}}",
      .disk_sync_words = "about 1 ms",
      .avoid_down = SIM_SECOND,
+     .suits_load = true,
      .places_by_latency = true,
      .settle_limit = 60 * SIM_SECOND,
      .feeds_read_locally = true,

@@ -14,10 +14,11 @@ struct scenario_version {
     struct dist jitter; /* added to each one-way latency that the scenario does not state exactly */
     /* The time of a sync where those defaults are filled in: in the scenario language, and in words. */
     const char *disk_sync, *disk_sync_words;
-    sim_time avoid_down;    /* of the callers that get those defaults (sim/caller/down_nodes.h); 0: none is filled in */
-    bool places_by_latency; /* too few nodes for all regions with clients go where latency is lowest
-                               (read/fair_places.h) */
-    sim_time settle_limit;  /* how long a run may continue after its duration (sim/run/settle.h); 0: it does not */
+    sim_time avoid_down; /* of the callers that get those defaults (sim/caller/down_nodes.h); 0: none is filled in */
+    bool suits_load; /* windows follow the round trip, and followers make up for reordering (read/fair_defaults.c) */
+    bool places_by_latency;  /* too few nodes for all regions with clients go where latency is lowest
+                                (read/fair_places.h) */
+    sim_time settle_limit;   /* how long a run may continue after its duration (sim/run/settle.h); 0: it does not */
     bool feeds_read_locally; /* a feed in several regions gets a replica of its store in each (read/usual_feed.h) */
     bool feeds_extend_jobs;  /* with the queue that it gets, a feed keeps a post for as long as its push takes */
     double inactive_loads;   /* how often an inactive user of a feed loads a page, relative to an active one */

@@ -57,6 +57,7 @@ void zb_on_snap(struct node *node, struct zab *zab, const struct message *messag
     if (zb_adopt_snapshot(node, zab, snapshot, message->body_bytes)) {
         /* Z02: the snapshot counts as received, but is not written to disk. */
         zab->is_snapshot_unwritten = !zb_has_bug(node, ZB_BUG_Z02);
+        zab->is_snapshot_copied = message->encoded_bytes == ZB_HEADER_BYTES;
         zab->is_unusable = false;
     }
 }

@@ -79,6 +79,7 @@ void zb_on_ack_epoch(struct node *node, struct zab *zab, const struct message *m
     peer->stage = ZB_PROMISED;
     peer->has_promised = peer->has_promised || history->is_first != 0;
     peer->zxid = history->zxid;
+    peer->copied = 0;
     peer->is_unusable = history->is_unusable != 0;
     if (zab->is_elected) {
         zb_synchronize(node, zab, from);

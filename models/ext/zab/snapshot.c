@@ -93,6 +93,9 @@ bool zb_adopt_snapshot(struct node *node, struct zab *zab, const struct zb_snaps
 
 void zb_write_snapshot(struct node *node, struct zab *zab) {
     node_disk_extra(node, (size_t)zab->snapshot->value_bytes);
+    if (zab->is_snapshot_unwritten && zab->is_snapshot_copied) {
+        node_disk_in_place(node);
+    }
     zab->snapshot_ticket = node_record_put(node, ZB_RECORD_SNAPSHOT, zab->snapshot, zb_snapshot_bytes(zab->snapshot));
     zab->is_snapshot_unwritten = false;
     zab->is_trim_due = true;

@@ -54,6 +54,7 @@ static void send_end(struct node *node, node_id to, uint64_t id) {
 
 void zb_stream_close(struct node *node, struct zab *zab, uint32_t peer) {
     struct zb_stream *stream = &zab->peers[peer].stream;
+    node_copy_end(node, node_peer(node, peer));
     if (stream->id != 0) {
         send_end(node, node_peer(node, peer), stream->id);
         clear(node, stream);
@@ -143,22 +144,31 @@ static void keep_early(struct node *node, struct zb_stream *stream, uint64_t num
     }
 }
 
+static void ask_again(struct node *node, uint32_t peer, struct zb_again again) {
+    node_send(node, node_peer(node, peer),
+              (struct outgoing){.type = ZB_AGAIN,
+                                .encoded_bytes = ZB_HEADER_BYTES + ZB_NUMBER_BYTES,
+                                .body = &again,
+                                .body_bytes = sizeof again});
+}
+
+/* Asks for all gaps at once: under load, they open faster than one in a round could be closed. */
 void zb_repair(struct node *node, struct zab *zab) {
     for (uint32_t i = 0; i < zab->peer_count; i++) {
         const struct zb_stream *stream = &zab->peers[i].stream;
-        uint64_t next = UINT64_MAX;
-        for (uint32_t k = 0; k < stream->early.count; k++) {
-            uint64_t number = ((const struct zb_early *)stream->early.entries)[k].number;
-            next = number < next ? number : next;
+        uint64_t first = stream->received + 1;                  /* of the current gap */
+        assert(node_table_find(&stream->early, first) == NULL); /* a message waits only for a missing one */
+        for (uint64_t number = first, found = 0; found < stream->early.count; number++) {
+            if (node_table_find(&stream->early, number) == NULL) {
+                continue;
+            }
+            if (number > first) {
+                ask_again(node, i, (struct zb_again){.stream = stream->id, .first = first, .last = number - 1});
+            }
+            first = number + 1;
+            found++;
         }
-        if (stream->id != 0 && next != UINT64_MAX) {
-            assert(next > stream->received + 1); /* a message waits only while an earlier one is missing */
-            struct zb_again again = {.stream = stream->id, .first = stream->received + 1, .last = next - 1};
-            node_send(node, node_peer(node, i),
-                      (struct outgoing){.type = ZB_AGAIN,
-                                        .encoded_bytes = ZB_HEADER_BYTES + ZB_NUMBER_BYTES,
-                                        .body = &again,
-                                        .body_bytes = sizeof again});
+        if (stream->early.count > 0) {
             node_arm(node, ZB_TIMER_REPAIR, zb_params(node)->ping / 2); /* the request or the reply may be lost */
         }
     }

@@ -72,6 +72,7 @@ struct zb_peer { /* another server, in the order of node_peer */
     uint64_t accepted_epoch; /* from FOLLOWERINFO */
     uint64_t zxid;           /* last transaction of its history, from ACKEPOCH */
     bool is_unusable;
+    uint64_t copied;  /* the values of the transactions up to this index are in its copy (node_copy) */
     uint64_t history; /* index of the last transaction before its NEWLEADER */
     uint64_t acked;   /* everything up to this index is on its disk */
 };
@@ -120,7 +121,8 @@ struct zab {
     struct zb_snapshot *snapshot; /* the newest snapshot, or NULL */
     disk_ticket snapshot_ticket;
     bool is_snapshot_unwritten;
-    bool is_trim_due; /* trim the log once the snapshot is durable */
+    bool is_snapshot_copied; /* a copy has written its bytes already */
+    bool is_trim_due;        /* trim the log once the snapshot is durable */
 
     uint64_t committed, applied; /* indices */
     uint64_t chain;              /* hash of the log up to `applied` */

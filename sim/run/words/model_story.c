@@ -3,6 +3,7 @@
 #include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
+#include "sim/machine/copy.h"
 #include "sim/measure/metric.h"
 #include "sim/measure/systems/model_metrics.h"
 
@@ -172,6 +173,48 @@ static struct story_line *add_story(const struct teller *teller, uint32_t system
     return lines;
 }
 
+/* ---- Copies ---- */
+
+static void tell_copy(const struct run *run, const struct copy_record *copy, uint32_t senders,
+                      struct story_line *line) {
+    const sim_time ended = copy->ended != SIM_NEVER ? copy->ended : world_now(run->world);
+    char sent[32], whole[32], took[32], source[96];
+    units_print_bytes(sent, sizeof sent, (double)copy->sent_bytes);
+    units_print_bytes(whole, sizeof whole, (double)copy->bytes);
+    units_print_duration(took, sizeof took, (double)(ended - copy->began) / 1e9);
+    if (senders > 1) {
+        snprintf(source, sizeof source, "%u nodes", senders);
+    } else {
+        snprintf(source, sizeof source, "%s", cluster_name(run->cluster, copy->from));
+    }
+    const char *node = cluster_name(run->cluster, copy->to);
+    *line =
+        (struct story_line){.at = copy->began, .rank = STORY_OF_MODEL, .is_lasting = ended - copy->began >= SIM_SECOND};
+    if (copy->sent_bytes == copy->bytes) {
+        snprintf(line->text, sizeof line->text, "%s copies %s from %s, which takes %s", node, whole, source, took);
+    } else {
+        snprintf(line->text, sizeof line->text, "%s copies only %s of %s from %s: the %s after %s", node, sent, whole,
+                 source, copy->ended == SIM_NEVER ? "run ends" : "copy fails", took);
+    }
+}
+
+/* Copies to one node that overlap in time share a line, as when it joins a ring. */
+static struct story_line *add_copies(const struct run *run, struct story_line *lines, uint32_t *count) {
+    uint32_t copy_count;
+    const struct copy_record *copies = cluster_copies(run->cluster, &copy_count);
+    for (uint32_t i = 0, next; i < copy_count; i = next) {
+        struct copy_record sum = copies[i];
+        for (next = i + 1; next < copy_count && copies[next].to == sum.to && copies[next].began < sum.ended; next++) {
+            sum.bytes += copies[next].bytes;
+            sum.sent_bytes += copies[next].sent_bytes;
+            sum.ended = copies[next].ended > sum.ended ? copies[next].ended : sum.ended;
+        }
+        lines = memory_grow(lines, *count, sizeof *lines);
+        tell_copy(run, &sum, next - i, &lines[(*count)++]);
+    }
+    return lines;
+}
+
 struct story_line *model_story(const struct run *run, uint32_t *count) {
     struct story_line *lines = NULL;
     *count = 0;
@@ -181,5 +224,5 @@ struct story_line *model_story(const struct run *run, uint32_t *count) {
             lines = add_story(&(struct teller){run, system, story}, i, lines, count);
         }
     }
-    return lines;
+    return add_copies(run, lines, count);
 }

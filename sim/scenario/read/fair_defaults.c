@@ -2,6 +2,7 @@
  * parameter means comes from the model's traits. */
 #include "sim/scenario/read/fair_defaults.h"
 
+#include "sim/scenario/corrections.h"
 #include "sim/scenario/designs.h"
 #include "sim/scenario/like.h"
 #include "sim/scenario/model_traits.h"
@@ -18,7 +19,9 @@ enum {
     ATTEMPTS = 3,
     ENDLESS_ATTEMPTS = 40, /* their backoffs double, so they outlast any deadline */
     HEARTBEATS = 10,       /* in an election timeout */
-    PIPELINE = 256         /* so that no write waits for the replies to earlier ones */
+    PIPELINE = 256,        /* so that no write waits for the replies to earlier ones */
+    LONGEST_PIPELINE = 1024,
+    UNBATCHED_RATE = 5000 /* writes a second that a pipeline carries with a message for each */
 };
 #define TIME_STEP (50 * SIM_MILLISECOND) /* timeouts are multiples of it */
 #define LEAST_TIMEOUT (300 * SIM_MILLISECOND)
@@ -36,6 +39,7 @@ struct facts {
     struct fair_users users;
     double write_share;
     sim_time timeout, duration;
+    bool sizes_window, keeps_early; /* whether the file gets these defaults */
 };
 
 /* What is added to it. */
@@ -83,14 +87,19 @@ static double read_write_share(const cJSON *root) {
     return all > 0 && writes >= 0 && writes <= all ? writes / all : 0.5;
 }
 
-/* It depends on the network alone, so all designs get the same one. */
-static sim_time choose_timeout(const struct network_config *network) {
-    const sim_time most = 60 * SIM_SECOND;
+static double longest_round_trip(const struct network_config *network) {
     double longest = 2 * dist_mean(&network->base.latency);
     for (size_t i = 0; network->round_trip != NULL && i < (size_t)network->region_count * network->region_count; i++) {
         const double round_trip = (double)network->round_trip[i] + 2 * dist_mean(&network->region_jitter);
         longest = round_trip > longest ? round_trip : longest;
     }
+    return longest;
+}
+
+/* It depends on the network alone, so all designs get the same one. */
+static sim_time choose_timeout(const struct network_config *network) {
+    const sim_time most = 60 * SIM_SECOND;
+    const double longest = longest_round_trip(network);
     if (!(longest * TIMEOUT_ROUND_TRIPS < (double)most)) {
         return most;
     }
@@ -354,8 +363,7 @@ static bool is_default_below(const struct facts *facts, const char *name, sim_ti
 
 static void decide_timeouts(const struct facts *facts, struct plan *plan) {
     const char *election = open_of_kind(facts, TRAIT_ELECTION_TIMEOUT),
-               *heartbeat = open_of_kind(facts, TRAIT_HEARTBEAT), *timeout = open_of_kind(facts, TRAIT_TIMEOUT),
-               *pipeline = open_of_kind(facts, TRAIT_PIPELINE);
+               *heartbeat = open_of_kind(facts, TRAIT_HEARTBEAT), *timeout = open_of_kind(facts, TRAIT_TIMEOUT);
     if (election != NULL) {
         cJSON *range = cJSON_AddArrayToObject(plan->params, election);
         cJSON_AddItemToArray(range, time_value(facts->timeout));
@@ -375,9 +383,45 @@ static void decide_timeouts(const struct facts *facts, struct plan *plan) {
             decide_time(plan, it->parameter, wait);
         }
     }
-    if (pipeline != NULL && facts->users.home_count > 0) {
-        cJSON_AddNumberToObject(plan->params, pipeline, PIPELINE);
-        text_add(next_clause(&plan->own), "pipeline %d", PIPELINE);
+}
+
+static void decide_pipeline(const struct facts *facts, struct plan *plan) {
+    const char *name = open_of_kind(facts, TRAIT_PIPELINE);
+    if (name == NULL || (!facts->sizes_window && facts->users.home_count == 0)) {
+        return;
+    }
+    const double in_flight = longest_round_trip(facts->users.network) / SIM_SECOND * UNBATCHED_RATE;
+    const double high = traits_parameter(facts->traits.model, name)->high;
+    int pipeline = PIPELINE;
+    while (facts->sizes_window && pipeline < in_flight && pipeline < LONGEST_PIPELINE) {
+        pipeline *= 2;
+    }
+    if (high > 0 && pipeline > high) {
+        pipeline = (int)high;
+    }
+    cJSON_AddNumberToObject(plan->params, name, pipeline);
+    text_add(next_clause(&plan->own), "pipeline %d", pipeline);
+}
+
+/* A constant time is a string, and a distribution is not. */
+static bool has_random_delay(const cJSON *item) {
+    for (const cJSON *child = item != NULL ? item->child : NULL; child != NULL; child = child->next) {
+        const bool is_delay = child->string != NULL && text_has_word("latency jitter delay", child->string);
+        if (is_delay ? !cJSON_IsString(child) : has_random_delay(child)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Where nothing reorders, a gap is a loss, and waiting for it to close would only delay the repair. */
+static void decide_reordering(const struct facts *facts, struct plan *plan) {
+    const char *name = open_of_kind(facts, TRAIT_KEEPS_EARLY);
+    const bool reorders =
+        has_random_delay(json_get(facts->root, "network")) || has_random_delay(json_get(facts->root, "faults"));
+    if (name != NULL && facts->keeps_early && reorders) {
+        cJSON_AddTrueToObject(plan->params, name);
+        text_add(next_clause(&plan->own), "followers keep early messages");
     }
 }
 
@@ -619,6 +663,8 @@ static void decide(const struct facts *facts, struct plan *plan) {
     decide_local_reads(facts, plan);
     decide_quorums(facts, plan);
     decide_timeouts(facts, plan);
+    decide_pipeline(facts, plan);
+    decide_reordering(facts, plan);
     if (json_get(json_get(facts->system, "disk"), "sync") == NULL) {
         cJSON *disk = cJSON_AddObjectToObject(plan->system, "disk");
         cJSON_AddItemToObject(disk, "sync", cJSON_Parse(facts->version->disk_sync));
@@ -793,7 +839,9 @@ static struct facts read_facts(const struct reader *reader, const char *name, cJ
                           .users = users,
                           .write_share = read_write_share(root),
                           .timeout = choose_timeout(&scenario->network),
-                          .duration = scenario->duration};
+                          .duration = scenario->duration,
+                          .sizes_window = scenario->version.suits_load && correction_applies(root, "sized-window"),
+                          .keeps_early = scenario->version.suits_load && correction_applies(root, "early-appends")};
     facts.traits.copies = fair_copies(&users);
     return facts;
 }

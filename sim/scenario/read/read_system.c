@@ -2,6 +2,7 @@
 #include "sim/scenario/common_name.h"
 #include "sim/scenario/explain/products.h"
 #include "sim/scenario/like.h"
+#include "sim/scenario/model_traits.h"
 #include "sim/scenario/placement.h"
 #include "sim/scenario/product.h"
 #include "sim/scenario/read/additions.h"
@@ -650,6 +651,10 @@ static void read_system(struct reader *reader, const cJSON *item, struct system_
     read_placement(reader, item, system); /* parameters may name regions */
     reader->system = system;
     read_params(reader, item, system);
+    if (system->model != NULL && system->params != NULL) {
+        system->is_replicated =
+            traits_have(&(struct traits){.model = system->model, .params = system->params}, TRAIT_COPIES);
+    }
     read_like_client_nodes(reader, item, system);
     read_clock(reader, item, system);
     separate_clocks(reader, item, system);

@@ -154,7 +154,8 @@ static const struct field workload_fields[] = {
      .high = 1e12,
      .meaning = "Number of keys that already have a value of size \"value_size\" at the start, counted from the first "
                 "key. The value counts as "
-                "0. Default: all keys, for the kinds kv, register and staleness. The model memory starts empty"},
+                "0. Default: all keys, for the kinds kv, register and staleness. The model memory starts empty. "
+                "If you state it, these keys count in each copy between nodes"},
     {.name = "from",
      .role = KEY_LOAD_START,
      .type = FIELD_CUSTOM,

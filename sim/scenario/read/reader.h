@@ -145,6 +145,8 @@ enum { ABILITY_VERSIONS = OPERATION_COUNT, ABILITY_LIFETIMES, ABILITY_GROUPS, AB
 uint64_t reader_abilities(const struct model *model);
 const char *reader_ability_name(uint32_t ability); /* as in "the model has no operation NAME"; NULL: there is none */
 void read_links(struct reader *reader, const cJSON *network);
+void transport_fill(struct reader *reader);     /* gives products their transport, once the faults are read */
+void existing_data_fill(struct reader *reader); /* gives systems their "existing_keys", once the workloads are read */
 void read_route(struct reader *reader, const cJSON *item, uint32_t target, bool is_placed, struct call_policy *policy);
 /* Call it after the policy's keys are read. `is_service`: the caller is a service. */
 void read_late_replies(struct reader *reader, const cJSON *item, bool is_service, struct call_policy *policy);

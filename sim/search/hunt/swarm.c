@@ -328,6 +328,7 @@ static struct scenario *attempt(struct swarm *swarm, struct text *errors) {
         draft != NULL && options->model != NULL && (swarm_fit_value(swarm, draft) || swarm_fit_claim(swarm, draft));
     if (draft != NULL && !is_refitted && swarm_is_at_edge(swarm, draft) && swarm_has_claim(swarm, draft)) {
         swarm_add_seed(swarm);
+        swarm_draw_transport(swarm, draft);
         draw_fault_schedule(swarm, draft, given);
         swarm_add_expectations(swarm, draft, given);
         scenario = read_drawn(swarm, false, errors);

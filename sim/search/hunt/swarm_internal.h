@@ -160,6 +160,7 @@ uint32_t swarm_replicated_operations(const struct model *model);
 /* Takes the systems from the hunted scenario, and sets the times of faults and quiet period. `expected`: the author's
  * expectations. */
 void swarm_take_scenario(struct swarm *swarm, const cJSON *expected);
+void swarm_draw_transport(struct swarm *swarm, const struct scenario *draft);
 bool swarm_has_servers(const struct swarm *swarm); /* whether some systems of the hunted scenario are real servers */
 bool swarm_draw_added(struct swarm *swarm, enum drawing_stage stage, const struct scenario *draft,
                       const cJSON *expected);

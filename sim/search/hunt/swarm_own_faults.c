@@ -149,6 +149,7 @@ static struct scenario *vary(struct swarm *swarm, cJSON *faults) {
     cJSON *expected = cJSON_DetachItemFromObjectCaseSensitive(swarm->root, "expect");
     cJSON_DeleteItemFromObjectCaseSensitive(swarm->root, "vary");
     swarm_add_seed(swarm);
+    swarm_draw_transport(swarm, given);
     swarm_draw_added(swarm, DRAWING_SETTINGS, given, expected);
     swarm_add_expectations(swarm, given, expected);
     guesses_keep_unchanged(swarm->root, options->scenario);

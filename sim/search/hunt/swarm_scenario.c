@@ -121,6 +121,18 @@ void swarm_stop_clients(struct swarm *swarm) {
     do_for_workloads(swarm, stop_workload);
 }
 
+/* TCP hides loss and reordering from a protocol. The author has not asked for that, so the hunt tries both. */
+void swarm_draw_transport(struct swarm *swarm, const struct scenario *draft) {
+    bool has_filled_tcp = false;
+    for (uint32_t i = 0; i < draft->system_count; i++) {
+        has_filled_tcp = has_filled_tcp || draft->systems[i].uses_tcp;
+    }
+    struct draw draw = swarm_topic(swarm, "transport");
+    if (has_filled_tcp && swarm_chance(&draw, 0.5)) {
+        derive_use_datagrams(swarm->root);
+    }
+}
+
 bool swarm_has_servers(const struct swarm *swarm) {
     const cJSON *system;
     bool has_only_clients = true;

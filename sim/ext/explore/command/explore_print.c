@@ -119,7 +119,8 @@ static void print_steps(const struct scenario *scenario, const struct explored *
         printf("  %3u  %s\n", i + 1, explored->steps[i]);
     }
     printf("\n%s\n\n", explored->detail);
-    if (scenario->network.base.ordered || scenario->network.base.transport == TRANSPORT_TCP) {
+    if (scenario->network.base.ordered || scenario->network.base.transport == TRANSPORT_TCP ||
+        scenario->systems[0].uses_tcp) {
         printf("Messages may have overtaken each other here, although this network keeps them in order.\n\n");
     }
 }

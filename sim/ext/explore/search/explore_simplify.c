@@ -29,6 +29,7 @@ void explore_simplify(const struct scenario *scenario, struct plain_scenario *pl
     for (uint32_t i = 0; i < scenario->system_count; i++) {
         struct system_config *system = &plain->systems[i];
         system->port_bits_per_second = 0;
+        system->uses_tcp = false;
         if (dist_mean(&system->disk_sync) <= 0) {
             system->disk_sync = dist_constant(EXPLORE_SYNC);
         }

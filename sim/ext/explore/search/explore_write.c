@@ -323,6 +323,13 @@ static void write_scenario(const struct script *script, const char *check, cJSON
     json_set_time(root, "duration", end_of(script) + rest);
     cJSON *faults = cJSON_AddArrayToObject(root, "faults");
     write_network(cJSON_GetObjectItemCaseSensitive(root, "network"));
+    const cJSON *system = json_get(root, "systems")->child;
+    while (system != NULL && json_get(system, "like") == NULL) {
+        system = system->next;
+    }
+    if (system != NULL) {
+        derive_use_datagrams(root);
+    }
     write_systems(script->run->scenario, cJSON_GetObjectItemCaseSensitive(root, "systems"));
     write_workloads(script, root, faults);
     write_items(script, faults);

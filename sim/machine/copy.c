@@ -1,0 +1,264 @@
+/* Copies of much data from one node's disk to another's (node_copy).
+ *
+ * A copy is a stream of chunks. The next chunk leaves when the last one has passed both disks, both ports and the link.
+ * It does not wait for acknowledgements, as with a window that is large enough for the round trip. A chunk takes about
+ * a millisecond, so other messages and syncs wait no longer for it. A lost chunk is sent again.
+ *
+ * Not modelled: congestion control, and the processor time of a copy. */
+#include "sim/machine/copy.h"
+
+#include "sim/machine/internal.h"
+
+#include <assert.h>
+
+enum { LEAST_CHUNK_BYTES = 1500, MOST_CHUNK_BYTES = 1 << 24 };
+enum { PROMPT_RESENDS = 3 }; /* after more losses in a row, the link is probably cut */
+#define NO_RECORD UINT32_MAX
+
+static const sim_time chunk_time = SIM_MILLISECOND, retry_pause = 50 * SIM_MILLISECOND;
+
+struct copy {
+    struct copy *next;
+    node_id from;
+    struct copy_order order; /* without bytes: the copy has ended */
+    struct timer timer;      /* armed while the copy runs */
+    uint32_t record;         /* NO_RECORD: no chunk of this attempt has been sent */
+    uint32_t receiver_boots; /* when the first chunk was sent */
+    uint32_t losses;         /* in a row */
+};
+
+/* ---- Sizes ---- */
+
+uint64_t node_existing_bytes(const struct node *node, const void *written, size_t count, size_t entry_bytes) {
+    const struct system_config *system = node->system;
+    double bytes = 0;
+    for (uint32_t i = 0; i < system->existing_count; i++) {
+        const struct data_range *range = &system->existing[i];
+        double keys = (double)range->count * system->existing_share;
+        for (size_t k = 0; k < count; k++) {
+            const uint64_t *key = (const void *)((const char *)written + k * entry_bytes);
+            keys -= *key >= range->first && *key - range->first < range->count;
+        }
+        bytes += keys > 0 ? keys * range->value_bytes : 0;
+    }
+    return bytes < 0x1p62 ? (uint64_t)bytes : UINT64_C(1) << 62;
+}
+
+static uint32_t chunk_bytes_of(const struct node *node, const struct copy_order *order) {
+    const struct link *link = net_link(node->cluster, node->id, order->to);
+    struct path_config merged;
+    const struct path_config *path = path_of(node->cluster, link, node->first_type + order->type, &merged);
+    const double speeds[] = {port_speed(node->cluster, link, path), node->system->disk_bits_per_second};
+    double bytes = MOST_CHUNK_BYTES;
+    for (size_t i = 0; i < sizeof speeds / sizeof speeds[0]; i++) {
+        const double fitting = speeds[i] * (double)chunk_time / 8e9;
+        if (fitting > 0 && fitting < bytes) {
+            bytes = fitting;
+        }
+    }
+    const uint32_t usual = bytes > LEAST_CHUNK_BYTES ? (uint32_t)bytes : LEAST_CHUNK_BYTES;
+    return order->chunk_bytes > 0 && order->chunk_bytes < usual ? (uint32_t)order->chunk_bytes : usual;
+}
+
+/* ---- Attempts ---- */
+
+static void begin_attempt(struct cluster *cluster, struct copy *copy) {
+    cluster->copy_records = arena_array_reserve(cluster->arena, cluster->copy_records, cluster->copy_record_count,
+                                                &cluster->copy_record_capacity, sizeof *cluster->copy_records);
+    copy->record = cluster->copy_record_count++;
+    copy->receiver_boots = cluster->nodes[copy->order.to].boots;
+    cluster->copy_records[copy->record] = (struct copy_record){.from = copy->from,
+                                                               .to = copy->order.to,
+                                                               .bytes = copy->order.bytes,
+                                                               .began = world_now(cluster->world),
+                                                               .ended = SIM_NEVER};
+}
+
+static void end_attempt(struct cluster *cluster, const struct copy *copy) {
+    if (copy->record != NO_RECORD && cluster->copy_records[copy->record].ended == SIM_NEVER) {
+        cluster->copy_records[copy->record].ended = world_now(cluster->world);
+    }
+}
+
+static uint64_t bytes_left(const struct cluster *cluster, const struct copy *copy) {
+    return copy->order.bytes - (copy->record == NO_RECORD ? 0 : cluster->copy_records[copy->record].sent_bytes);
+}
+
+/* A process that ends loses what it has received. */
+static void notice_restart(struct cluster *cluster, struct copy *copy) {
+    const struct node *receiver = &cluster->nodes[copy->order.to];
+    if (copy->record != NO_RECORD && (!receiver->is_up || receiver->boots != copy->receiver_boots)) {
+        end_attempt(cluster, copy);
+        copy->record = NO_RECORD;
+    }
+}
+
+/* ---- Chunks ---- */
+
+static bool can_copy(const struct node *node) {
+    return node->is_up && node->pauses == 0 && (node->disk == NULL || node->disk->stalls == 0);
+}
+
+static sim_time latest(sim_time a, sim_time b) {
+    return a > b ? a : b;
+}
+
+static struct packet chunk_of(const struct cluster *cluster, node_id from, uint32_t type, uint32_t bytes) {
+    return (struct packet){
+        .from = from, .type = type, .encoded_bytes = bytes, .system = cluster->nodes[from].system_index};
+}
+
+/* Returns when the copy goes on. */
+static sim_time send_chunk(struct cluster *cluster, struct copy *copy) {
+    struct node *sender = &cluster->nodes[copy->from], *receiver = &cluster->nodes[copy->order.to];
+    const uint64_t left = bytes_left(cluster, copy), most = chunk_bytes_of(sender, &copy->order);
+    const uint32_t bytes = (uint32_t)(left < most ? left : most);
+    const struct packet chunk = chunk_of(cluster, sender->id, sender->first_type + copy->order.type, bytes);
+    struct traffic *traffic = &cluster->traffic[chunk.system];
+    struct link *link = net_link(cluster, sender->id, receiver->id);
+    struct path_config merged;
+    const struct path_config *path = path_of(cluster, link, chunk.type, &merged);
+    sim_time passed = port_pass_chunk(cluster, link, path, bytes), arrives;
+    traffic->messages_sent++;
+    net_count_again(cluster, &chunk, receiver->id);
+    if (net_loses(cluster, link, path, &chunk, link->messages++, &arrives)) {
+        traffic->messages_lost++;
+        return ++copy->losses > PROMPT_RESENDS ? time_add(passed, retry_pause) : passed;
+    }
+    copy->losses = 0;
+    if (copy->record == NO_RECORD) {
+        begin_attempt(cluster, copy);
+    }
+    cluster->copy_records[copy->record].sent_bytes += bytes;
+    traffic->disk_bytes += bytes;
+    passed = latest(passed, disk_pass_chunk(sender, bytes));
+    passed = latest(passed, disk_pass_chunk(receiver, bytes));
+    world_schedule(cluster->world, arrives,
+                   (struct event){.kind = EVENT_COPY,
+                                  .small = (uint16_t)chunk.type,
+                                  .node = receiver->id,
+                                  .word = (uint64_t)sender->id << 32 | bytes});
+    return passed; /* the model's message may follow the last chunk at once */
+}
+
+static void go_on_copying(struct cluster *cluster, struct copy *copy) {
+    struct node *sender = &cluster->nodes[copy->from];
+    const node_id to = copy->order.to;
+    notice_restart(cluster, copy);
+    if (bytes_left(cluster, copy) == 0) {
+        end_attempt(cluster, copy);
+        core_submit(sender, (struct input){.kind = INPUT_COPIED, .number = to}); /* the model may end the copy */
+        return;
+    }
+    const bool gets_acknowledgements = cluster->link_faults == 0 || !cluster_is_cut(cluster, to, sender->id);
+    if (can_copy(sender) && can_copy(&cluster->nodes[to]) && gets_acknowledgements) {
+        timer_arm(cluster->world, &copy->timer, send_chunk(cluster, copy));
+    } else {
+        timer_arm(cluster->world, &copy->timer, time_add(world_now(cluster->world), retry_pause));
+    }
+}
+
+/* ---- The list ---- */
+
+/* A pair of nodes keeps its entry, because the event queue may still refer to its timer. */
+static struct copy *find_copy(const struct cluster *cluster, node_id from, node_id to) {
+    struct copy *copy = cluster->copies;
+    while (copy != NULL && (copy->from != from || copy->order.to != to)) {
+        copy = copy->next;
+    }
+    return copy;
+}
+
+static void end_copy(struct cluster *cluster, struct copy *copy) {
+    end_attempt(cluster, copy);
+    timer_cancel(&copy->timer);
+    copy->order.bytes = 0;
+    copy->record = NO_RECORD;
+    copy->losses = 0;
+}
+
+/* An event with bytes is the arrival of a chunk. One without is the timer of a copy. */
+void copy_on_event(void *context, const struct event *event) {
+    struct cluster *cluster = context;
+    const node_id from = (node_id)(event->word >> 32);
+    if ((uint32_t)event->word == 0) {
+        struct copy *copy = find_copy(cluster, from, event->node);
+        assert(copy != NULL && copy->order.bytes > 0);
+        go_on_copying(cluster, copy);
+        return;
+    }
+    const struct packet chunk = chunk_of(cluster, from, event->small, (uint32_t)event->word);
+    net_count_arrival(cluster, &chunk, event->node);
+    if (cluster->waiting_faults > 0) {
+        faults_see_arrival(cluster, &chunk, event->node);
+    }
+}
+
+static void note_data_copy(const struct node *node) {
+    struct cluster *cluster = node->cluster;
+    if (cluster->has_copied_data == NULL) {
+        cluster->has_copied_data = arena_alloc(cluster->arena, cluster->config->system_count * sizeof(bool));
+    }
+    cluster->has_copied_data[node->system_index] = true;
+}
+
+static struct copy *add_copy(const struct node *node, const struct copy_order *order) {
+    struct cluster *cluster = node->cluster;
+    struct copy *copy = arena_alloc(cluster->arena, sizeof *copy);
+    *copy = (struct copy){.next = cluster->copies, .from = node->id, .record = NO_RECORD};
+    timer_init(&copy->timer, EVENT_COPY, order->to, (uint16_t)(node->first_type + order->type),
+               (uint64_t)node->id << 32);
+    cluster->copies = copy;
+    return copy;
+}
+
+enum copy_state node_copy(struct node *node, struct copy_order order) {
+    struct cluster *cluster = node->cluster;
+    if (order.to >= cluster->node_count) {
+        node_refuse(node, "node_copy", "receiver", order.to, cluster->node_count);
+    }
+    if (order.type >= node->type_count) {
+        node_refuse(node, "node_copy", "message type", order.type, node->type_count);
+    }
+    struct copy *copy = find_copy(cluster, node->id, order.to);
+    if (copy == NULL || copy->order.bytes == 0 || copy->order.id != order.id) {
+        node_copy_end(node, order.to);
+        if (!order.is_of_log) {
+            note_data_copy(node);
+        }
+        if (order.bytes <= (order.has_no_message ? 0 : chunk_bytes_of(node, &order))) {
+            return COPY_IS_SMALL;
+        }
+        copy = copy != NULL ? copy : add_copy(node, &order);
+        copy->order = order;
+    }
+    notice_restart(cluster, copy);
+    if (!timer_is_armed(&copy->timer) && bytes_left(cluster, copy) > 0) {
+        timer_arm(cluster->world, &copy->timer, world_now(cluster->world));
+    }
+    return timer_is_armed(&copy->timer) ? COPY_RUNS : COPY_IS_DONE;
+}
+
+void node_copy_end(struct node *node, node_id to) {
+    struct copy *copy = find_copy(node->cluster, node->id, to);
+    if (copy != NULL) {
+        end_copy(node->cluster, copy);
+    }
+}
+
+void copies_forget(struct node *node) {
+    for (struct copy *copy = node->cluster->copies; copy != NULL; copy = copy->next) {
+        if (copy->from == node->id) {
+            end_copy(node->cluster, copy);
+        }
+    }
+}
+
+const struct copy_record *cluster_copies(const struct cluster *cluster, uint32_t *count) {
+    *count = cluster->copy_record_count;
+    return cluster->copy_records;
+}
+
+bool cluster_has_copied_data(const struct cluster *cluster, uint32_t system) {
+    return cluster->has_copied_data != NULL && cluster->has_copied_data[system];
+}
