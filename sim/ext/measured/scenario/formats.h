@@ -51,6 +51,7 @@ void latencies_estimate_ends(struct latencies_reading *reading, struct latency_s
 bool latencies_read_prometheus(struct latencies_reading *reading);
 bool latencies_read_k6(struct latencies_reading *reading); /* any other JSON object */
 bool latencies_read_percentiles(struct latencies_reading *reading);
+bool latencies_read_metrics_page(struct latencies_reading *reading);
 bool latencies_read_wrk(struct latencies_reading *reading);
 bool latencies_read_hey(struct latencies_reading *reading);
 bool latencies_read_hdr_log(struct latencies_reading *reading);

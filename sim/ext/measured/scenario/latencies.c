@@ -161,7 +161,6 @@ static bool is_refused(struct latencies_reading *reading) {
     } kinds[] = {
         {"http_req_duration..",
          "found the summary that k6 prints; expected the file of k6 run --out json=FILE, or of --summary-export=FILE"},
-        {"# TYPE ", "found a page of metrics; expected the response of Prometheus to a query, in JSON"},
         {"<testResults", "found JMeter's results in XML; expected them in CSV"}};
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
         const char *mark = strstr(reading->text, kinds[i].mark);
@@ -182,7 +181,8 @@ bool latencies_read(const char *text, size_t length, const struct latencies_wish
         latencies_fail(&reading, NULL, "unknown unit \"%s\"; expected ns, us, ms or s", wish->unit);
     } else if (!latencies_read_prometheus(&reading) && !latencies_read_k6(&reading) &&
                !latencies_read_percentiles(&reading) && !latencies_read_wrk(&reading) &&
-               !latencies_read_hey(&reading) && !latencies_read_hdr_log(&reading) && !is_refused(&reading)) {
+               !latencies_read_hey(&reading) && !latencies_read_hdr_log(&reading) &&
+               !latencies_read_metrics_page(&reading) && !is_refused(&reading)) {
         latencies_read_table(&reading);
     }
     if (to->value_count == 0 && to->point_count == 0) {

@@ -1,13 +1,15 @@
-/* Durations from saved responses of Prometheus: the buckets of a histogram ("le"), as counters or as rates, or the
- * quantiles of a summary ("quantile").
+/* Durations from saved responses of Prometheus, or from a /metrics page: the buckets of a histogram ("le"), as counters
+ * or as rates, or the quantiles of a summary ("quantile").
  *
- * Sources: prometheus.io/docs, "HTTP API", "Metric and label naming", and the function increase(). */
+ * Sources: prometheus.io/docs, "HTTP API", "Exposition formats", "Metric and label naming", and the function
+ * increase(). */
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/ext/measured/scenario/formats.h"
 #include "sim/format/json_pull.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -35,23 +37,29 @@ struct prometheus {
 
 /* ---- The text ---- */
 
-/* Returns whether the series is one to use, and stores what its samples have in common. */
-static bool read_labels(struct prometheus *prometheus, struct sample *sample) {
-    struct latencies_reading *reading = prometheus->reading;
-    char key[KEY_BYTES], text[KEY_BYTES], name[KEY_BYTES] = "";
-    bool is_object = json_pull_enter(&prometheus->pull, '{'), is_summary = false;
-    while (is_object && json_pull_member(&prometheus->pull, key, sizeof key)) {
-        json_pull_text(&prometheus->pull, text, sizeof text);
-        if (text_has_word("le quantile", key)) {
-            sample->bound = strtod(text, NULL); /* "+Inf", too */
-            is_summary = key[0] == 'q';
-        } else if (strcmp(key, "__name__") == 0) {
-            snprintf(name, sizeof name, "%s", text);
-        } else {
-            sample->group += (hash_text(key) | 1) * hash_text(text);
-            sample->has_failed = sample->has_failed || (latencies_is_status_name(key) && latencies_is_failure(text));
-        }
+/* What a series' labels say, besides what its samples have in common. */
+struct series {
+    char name[KEY_BYTES];
+    bool is_summary;
+};
+
+static void take_label(struct series *series, struct sample *sample, const char *key, const char *text) {
+    if (text_has_word("le quantile", key)) {
+        sample->bound = strtod(text, NULL); /* "+Inf", too */
+        series->is_summary = key[0] == 'q';
+    } else if (strcmp(key, "__name__") == 0) {
+        snprintf(series->name, sizeof series->name, "%s", text);
+    } else {
+        sample->group += (hash_text(key) | 1) * hash_text(text);
+        sample->has_failed = sample->has_failed || (latencies_is_status_name(key) && latencies_is_failure(text));
     }
+}
+
+/* Returns whether the series is one to use. */
+static bool take_series(struct prometheus *prometheus, const struct series *series, const struct sample *sample) {
+    struct latencies_reading *reading = prometheus->reading;
+    const char *name = series->name;
+    const bool is_summary = series->is_summary;
     const char *wanted = reading->wish->metric;
     bool is_wanted = wanted == NULL || name[0] == '\0' ||
                      (strncmp(name, wanted, strlen(wanted)) == 0 &&
@@ -71,6 +79,26 @@ static bool read_labels(struct prometheus *prometheus, struct sample *sample) {
     return true;
 }
 
+static bool read_labels(struct prometheus *prometheus, struct sample *sample) {
+    char key[KEY_BYTES], text[KEY_BYTES];
+    struct series series = {.is_summary = false};
+    const bool is_object = json_pull_enter(&prometheus->pull, '{');
+    while (is_object && json_pull_member(&prometheus->pull, key, sizeof key)) {
+        json_pull_text(&prometheus->pull, text, sizeof text);
+        take_label(&series, sample, key, text);
+    }
+    return take_series(prometheus, &series, sample);
+}
+
+static void keep_sample(struct prometheus *prometheus, struct sample sample) {
+    if (!(sample.value >= 0 && sample.value < 9e18)) {
+        latencies_fail(prometheus->reading, sample.at, "found %g; expected a count or a duration", sample.value);
+        return;
+    }
+    prometheus->samples = memory_grow(prometheus->samples, prometheus->count, sizeof *prometheus->samples);
+    prometheus->samples[prometheus->count++] = sample;
+}
+
 /* [1435781430.781, "12"]. The value "NaN" means that there was no request. */
 static void read_sample(struct prometheus *prometheus, struct sample sample) {
     uint32_t count = 0, numbers = 0;
@@ -80,11 +108,8 @@ static void read_sample(struct prometheus *prometheus, struct sample sample) {
     while (is_list && json_pull_element(&prometheus->pull)) {
         numbers += json_pull_number(&prometheus->pull, count++ == 0 ? &sample.time : &sample.value);
     }
-    if (numbers == 2 && !(sample.value >= 0 && sample.value < 9e18)) {
-        latencies_fail(prometheus->reading, sample.at, "found %g; expected a count or a duration", sample.value);
-    } else if (numbers == 2) {
-        prometheus->samples = memory_grow(prometheus->samples, prometheus->count, sizeof *prometheus->samples);
-        prometheus->samples[prometheus->count++] = sample;
+    if (numbers == 2) {
+        keep_sample(prometheus, sample);
     }
 }
 
@@ -218,6 +243,11 @@ static uint32_t count_buckets(struct prometheus *prometheus) {
             return latencies_fail(
                 prometheus->reading, samples[i].at,
                 "the buckets differ between series or times; expected the same values of \"le\" in all");
+        }
+        if (continues && samples[i].bound == samples[i - 1].bound && samples[i].value != samples[i - 1].value) {
+            return latencies_fail(prometheus->reading, samples[i].at,
+                                  "this bucket stands twice, with different counts; expected one scrape of one server, "
+                                  "or labels that tell them apart");
         }
         if (continues && samples[i].value < samples[i - 1].value * (1 - 1e-6)) {
             return latencies_fail(
@@ -369,6 +399,82 @@ bool latencies_read_prometheus(struct latencies_reading *reading) {
                        reading->wish->metric != NULL ? " of this \"metric\"" : "");
     } else if (prometheus.count == 0) {
         latencies_fail(reading, NULL, "the response has no values; expected the buckets of a histogram");
+    } else if (prometheus.is_summary) {
+        take_summary(&prometheus);
+    } else {
+        take_histogram(&prometheus);
+    }
+    free(prometheus.samples);
+    return true;
+}
+
+/* ---- A page of metrics ---- */
+
+#define NAME_LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_:"
+
+/* Reads key="text", and returns what follows it; NULL: there is no label. */
+static const char *read_page_label(const char *at, struct series *series, struct sample *sample) {
+    char key[KEY_BYTES], text[KEY_BYTES];
+    const size_t length = strspn(at, NAME_LETTERS);
+    if (length == 0 || strncmp(at + length, "=\"", 2) != 0) {
+        return NULL;
+    }
+    const char *begin = at + length + 2, *end = begin;
+    while (strchr("\"\r\n", *end) == NULL) { /* that also finds the end of the text */
+        end += end[0] == '\\' && (end[1] == '"' || end[1] == '\\') ? 2 : 1;
+    }
+    snprintf(key, sizeof key, "%.*s", (int)length, at);
+    snprintf(text, sizeof text, "%.*s", (int)(end - begin), begin);
+    take_label(series, sample, key, text);
+    return *end == '"' ? end + 1 : NULL;
+}
+
+/* name{le="0.001",pod="a"} 500. Other lines, such as comments, sums and a shell's prompt, say nothing about buckets. */
+static void read_page_line(struct prometheus *prometheus, const char *line) {
+    const size_t length = strspn(line, NAME_LETTERS);
+    struct series series = {.is_summary = false};
+    struct sample sample = {.bound = -1, .at = line};
+    if (length == 0 || line[length] != '{') {
+        return;
+    }
+    snprintf(series.name, sizeof series.name, "%.*s", (int)length, line);
+    const char *at = line + length + 1;
+    while (*at != '}') {
+        const char *next = read_page_label(at, &series, &sample);
+        if (next == NULL) {
+            latencies_fail(prometheus->reading, at, "expected a label such as le=\"0.5\", or \"}\"");
+            return;
+        }
+        at = next + strspn(next, ", \t");
+    }
+    if (!take_series(prometheus, &series, &sample)) {
+        return;
+    }
+    char *end;
+    at += 1 + strspn(at + 1, " \t");
+    sample.value = strtod(at, &end);
+    if (end == at || end != at + strcspn(at, " \t\r\n")) {
+        latencies_fail(prometheus->reading, at, "expected a number after the labels");
+    } else if (!isnan(sample.value)) {
+        keep_sample(prometheus, sample);
+    }
+}
+
+bool latencies_read_metrics_page(struct latencies_reading *reading) {
+    struct prometheus prometheus = {.reading = reading};
+    const char *text = reading->text;
+    if (strstr(text, "# TYPE ") == NULL && strstr(text, "_bucket{") == NULL && strstr(text, "quantile=\"") == NULL) {
+        return false;
+    }
+    reading->to->format = "a page of metrics";
+    for (const char *at = text; *at != '\0' && !latencies_has_failed(reading); at += strcspn(at, "\r\n")) {
+        at += strspn(at, " \t\r\n");
+        read_page_line(&prometheus, at);
+    }
+    if (prometheus.count == 0) {
+        latencies_fail(reading, NULL,
+                       "found no histogram%s; expected lines such as fsync_seconds_bucket{le=\"0.001\"} 500",
+                       reading->wish->metric != NULL ? " of this \"metric\"" : "");
     } else if (prometheus.is_summary) {
         take_summary(&prometheus);
     } else {
