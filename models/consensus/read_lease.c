@@ -6,7 +6,7 @@
 struct held_read {
     uint64_t index;
     sim_time since;
-    struct request request;
+    struct request *request; /* apart, because under load thousands of reads move up with each entry */
 };
 
 void read_lease_begin(const struct node *node, struct read_lease *lease) {
@@ -78,16 +78,23 @@ bool read_lease_admit(struct node *node, struct read_lease *lease, const struct 
         lease->read_capacity = lease->read_capacity == 0 ? 16 : 2 * lease->read_capacity;
         lease->reads = node_resize(node, lease->reads, lease->read_capacity * sizeof *lease->reads);
     }
-    lease->reads[lease->read_count++] = (struct held_read){index, node_monotonic(node), *read};
+    struct request *copy = node_alloc(node, sizeof *copy);
+    *copy = *read;
+    lease->reads[lease->read_count++] = (struct held_read){index, node_monotonic(node), copy};
     return false;
 }
 
 void read_lease_serve(struct node *node, struct read_lease *lease, uint64_t applied, read_handler *answer,
                       void *state) {
+    if (applied == lease->served_until) {
+        return;
+    }
+    lease->served_until = applied;
     uint32_t kept = 0;
     for (uint32_t i = 0; i < lease->read_count; i++) {
         if (lease->reads[i].index <= applied) {
-            answer(node, state, &lease->reads[i].request);
+            answer(node, state, lease->reads[i].request);
+            node_free(node, lease->reads[i].request);
         } else {
             lease->reads[kept++] = lease->reads[i];
         }
@@ -98,7 +105,8 @@ void read_lease_serve(struct node *node, struct read_lease *lease, uint64_t appl
 void read_lease_redirect(struct node *node, struct read_lease *lease, sim_time waited, node_id leader) {
     uint32_t overdue = 0; /* the oldest reads come first */
     while (overdue < lease->read_count && node_monotonic(node) - lease->reads[overdue].since >= waited) {
-        node_reply(node, &lease->reads[overdue++].request, (struct reply){.status = REPLY_REDIRECT, .hint = leader});
+        node_reply(node, lease->reads[overdue].request, (struct reply){.status = REPLY_REDIRECT, .hint = leader});
+        node_free(node, lease->reads[overdue++].request);
     }
     lease->read_count -= overdue;
     for (uint32_t i = 0; overdue > 0 && i < lease->read_count; i++) {

@@ -11,6 +11,7 @@ struct read_lease { /* times are on the holder's clock */
     sim_time void_until; /* grants for renewals up to this time were revoked, or belong to an earlier boot */
     struct held_read *reads;
     uint32_t read_count, read_capacity;
+    uint64_t served_until; /* every held read needs a later index */
 };
 
 /* How the model replies to a read: from its state, or with a redirect. */

@@ -350,9 +350,27 @@ enum exit_status sweeping_run(struct sweeping *sweeping, const char *db) {
 /* ---- In turns ---- */
 
 struct turns {
+    uint64_t workers;
+    bool may_tell_wait;
     struct progress progress;
     struct sweep_progress all; /* of the turns that are over, but `runs` counts all turns */
 };
+
+/* It is said once, and also where no terminal shows the progress. */
+static void tell_long_wait(struct turns *turns, const struct sweep_progress *all) {
+    const double telling_s = 3, long_s = 120;
+    const double passed_s = wall_seconds() - turns->progress.started;
+    if (!turns->may_tell_wait || passed_s < telling_s || all->done < turns->workers) {
+        return;
+    }
+    const double whole_s = passed_s * (double)all->runs / (double)all->done;
+    if (whole_s - passed_s >= long_s) {
+        progress_clear();
+        fprintf(stderr, "these %" PRIu64 " runs will take about %.0f minutes; fewer seeds are quicker: --seeds 1\n",
+                all->runs, whole_s / 60);
+        turns->may_tell_wait = false;
+    }
+}
 
 static bool show_turns(void *context, const struct sweep_progress *turn) {
     struct turns *turns = context;
@@ -360,6 +378,7 @@ static bool show_turns(void *context, const struct sweep_progress *turn) {
     all.done += turn->done;
     all.violated += turn->violated;
     all.crashed += turn->crashed;
+    tell_long_wait(turns, &all);
     return show_progress(&turns->progress, &all);
 }
 
@@ -369,7 +388,7 @@ static bool take_turn(struct sweeping *sweeping, struct seed_range seeds, struct
     double started = wall_seconds();
     options.seed_first = seeds.first;
     options.seed_last = seeds.last;
-    options.progress = is_terminal(stderr) ? show_turns : NULL;
+    options.progress = show_turns;
     options.progress_context = turns;
     bool is_good = sweep_run(sweeping->store, &options, &turn, error);
     sweeping->wall_s += wall_seconds() - started;
@@ -388,7 +407,7 @@ static bool take_turns(struct sweeping *sweepings, uint32_t count, uint64_t *see
     const struct sweep_options *options = &sweepings[0].options;
     const uint64_t wanted = options->seed_last - options->seed_first + 1;
     uint64_t length = options->jobs > 0 ? options->jobs : cores_given();
-    struct turns turns = {.progress.started = wall_seconds()};
+    struct turns turns = {.workers = length, .may_tell_wait = wanted > 1, .progress.started = wall_seconds()};
     bool is_good = true;
     for (uint32_t i = 0; i < count; i++) {
         turns.all.runs += wanted * grid_point_count(&sweepings[i].grid);
