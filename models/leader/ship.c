@@ -91,14 +91,20 @@ static bool ship_batch(struct node *node, struct leader_node *ld, uint32_t to) {
 }
 
 /* A follower that lags gets further batches, as many as it can keep if they arrive out of order. */
-static bool ship_to(struct node *node, struct leader_node *ld, uint32_t to) {
+static void fill_window(struct node *node, struct leader_node *ld, uint32_t to) {
     const struct leader_peer *peer = &ld->peers[to];
     const uint64_t window = LEADER_MOST_EARLY * (uint64_t)leader_params(node)->batch;
-    const bool has_sent = ship_batch(node, ld, to);
-    for (bool goes_on = has_sent; goes_on && peer->next_index <= peer->received + window;) {
+    for (bool goes_on = true; goes_on && peer->next_index <= peer->received + window;) {
         goes_on = ship_batch(node, ld, to);
     }
-    return has_sent;
+}
+
+static bool ship_to(struct node *node, struct leader_node *ld, uint32_t to) {
+    if (!ship_batch(node, ld, to)) {
+        return false;
+    }
+    fill_window(node, ld, to);
+    return true;
 }
 
 void leader_ship(struct node *node, struct leader_node *ld, bool is_heartbeat) {
@@ -194,8 +200,10 @@ static void on_match(struct node *node, struct leader_node *ld, uint32_t from, c
     if (is_news && peer->received + 1 < peer->next_index) {
         ship_again(node, ld, from, reply);
     }
-    if (is_news || has_moved) {
+    if (is_news) {
         ship_to(node, ld, from); /* if the follower lags by more than a batch */
+    } else if (has_moved) {
+        fill_window(node, ld, from);
     }
     leader_advance_commit(node, ld);
 }

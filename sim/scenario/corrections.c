@@ -7,6 +7,7 @@
 #include "sim/scenario/source.h"
 
 #include <assert.h>
+#include <math.h>
 #include <string.h>
 
 /* ---- The files that a correction touches ---- */
@@ -181,12 +182,60 @@ static bool has_waiting_inputs(const struct scenario *scenario, const cJSON *roo
     return false;
 }
 
-static bool has_faults_and_replicas(const struct scenario *scenario, const cJSON *root) {
-    return scenario->fault_count > 0 && has_system(scenario, root, "raft paxos zab leader quorum", NULL);
+static bool changes_members(const struct scenario *scenario) {
+    for (const struct fault_config *it = scenario->faults; it < scenario->faults + scenario->fault_count; it++) {
+        if (it->kind == FAULT_MEMBER_ADD || it->kind == FAULT_MEMBER_REMOVE || it->kind == FAULT_REPLACE) {
+            return true;
+        }
+    }
+    return false;
 }
 
-static bool has_etcd(const struct scenario *scenario, const cJSON *root) {
-    return has_product(root, "etcd", "raft", 1) || has_system(scenario, root, "raft", "params.save_every");
+static bool can_catch_up(const struct scenario *scenario, const cJSON *root) {
+    if (scenario->fault_count == 0) {
+        return false;
+    }
+    for (const struct system_config *it = scenario->systems; it < scenario->systems + scenario->system_count; it++) {
+        if (text_is_same(it->model->name, "raft") && traits_integer(it, "snapshot_every") > 0) {
+            return true;
+        }
+    }
+    return has_system(scenario, root, "paxos zab leader", NULL) ||
+           (changes_members(scenario) && has_system(scenario, root, "raft quorum", NULL));
+}
+
+/* Infinite if the scenario gives no simple bound. A closed client's write takes at least a sync. */
+static double most_writes(const struct scenario *scenario, const struct system_config *system) {
+    const double seconds = (double)scenario->duration / SIM_SECOND, sync_s = dist_mean(&system->disk_sync) / SIM_SECOND;
+    double sum = 0;
+    for (const struct workload_config *it = scenario->workloads; it < scenario->workloads + scenario->workload_count;
+         it++) {
+        if (it->kind != WORKLOAD_KV || it->ramp_count + it->besides_count + scenario->phase_count > 0) {
+            return INFINITY;
+        }
+        if (it->arrivals == ARRIVALS_CLOSED && sync_s > 0 && system->disk_delay == 0) {
+            sum += it->clients * seconds / sync_s;
+        } else if (it->arrivals == ARRIVALS_POISSON || it->arrivals == ARRIVALS_UNIFORM) {
+            sum += it->rate * seconds;
+        } else {
+            return INFINITY;
+        }
+    }
+    return scenario->system_count == 1 ? sum : (double)INFINITY;
+}
+
+static bool has_database_snapshots(const struct scenario *scenario, const cJSON *root) {
+    const double margin = 2; /* for chance, and for retries */
+    if (!has_product(root, "etcd", "raft", 1) && !has_system(scenario, root, "raft", "params.save_every")) {
+        return false;
+    }
+    for (const struct system_config *it = scenario->systems; it < scenario->systems + scenario->system_count; it++) {
+        const int64_t every = text_is_same(it->model->name, "raft") ? traits_integer(it, "snapshot_every") : 0;
+        if (every > 0 && margin * most_writes(scenario, it) >= (double)every) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* ---- The table ---- */
@@ -357,15 +406,15 @@ const struct correction corrections[] = {
      .figures = FIGURES_ALL},
     {.revision = 7,
      .name = "catching-up",
-     .file = "has faults, and `raft`, `paxos`, `zab`, `leader` or `quorum`",
+     .file = "changes members; or has faults, and `paxos`, `zab`, `leader`, or `raft` with snapshots",
      .now = "catches up as fast as ports and disks allow, and copies `existing_keys`",
-     .touches = has_faults_and_replicas,
+     .touches = can_catch_up,
      .figures = FIGURES_OF_FAULTS | FIGURES_OF_ELECTIONS},
     {.revision = 7,
      .name = "etcd-snapshots",
-     .file = "has etcd, or `save_every`",
+     .file = "has etcd or `save_every`, and enough writes for a snapshot",
      .now = "does not rewrite its database for a snapshot",
-     .touches = has_etcd,
+     .touches = has_database_snapshots,
      .figures = FIGURES_ALL},
 };
 const uint32_t correction_count = sizeof corrections / sizeof corrections[0];

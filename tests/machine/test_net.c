@@ -135,7 +135,7 @@ START_TEST(a_short_message_leaves_behind_a_long_one_only_on_its_own_connection) 
     lab_run(&lab, SIM_SECOND);
     ck_assert_int_eq(lab_when(&lab, SAW_PING, 1, 1), 51 * MS);
     ck_assert_int_eq(lab_when(&lab, SAW_PING, 2, 2), 2 * MS);
-    ck_assert_int_eq(lab_when(&lab, SAW_PING, 1, 3), _i == 0 ? 3 * MS : 52 * MS);
+    ck_assert_int_eq(lab_when(&lab, SAW_PING, 1, 3), 52 * MS);
     ck_assert_int_eq(node_send_backlog(lab.nodes[0], 1), 0);
 }
 END_TEST
@@ -151,7 +151,7 @@ START_TEST(a_short_message_comes_in_behind_a_long_one_only_on_its_own_connection
     lab_run(&lab, SIM_SECOND);
     ck_assert_int_eq(lab_when(&lab, SAW_PING, 0, 2), 101 * MS);
     ck_assert_int_eq(lab_when(&lab, SAW_PING, 0, 3), 61 * MS);
-    ck_assert_int_eq(lab_when(&lab, SAW_PING, 0, 4), _i == 0 ? 62 * MS : 102 * MS);
+    ck_assert_int_eq(lab_when(&lab, SAW_PING, 0, 4), 102 * MS);
 }
 END_TEST
 
