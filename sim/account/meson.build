@@ -12,6 +12,7 @@ sources = [
   'findings/of_design.c',
   'findings/of_feeds.c',
   'findings/of_limits.c',
+  'findings/of_machine.c',
   'findings/of_network.c',
   'findings/of_replicas.c',
   'findings/of_scenario.c',

@@ -275,6 +275,40 @@ static struct phrase parameters_words(const struct subject *it) {
     return list;
 }
 
+/* ---- The machine ---- */
+
+static struct phrase costs_words(const struct subject *it) {
+    const struct processor_costs *costs = &it->system->costs;
+    const char *others = json_get(it->written, "service") != NULL ? " where \"service\" has none" : "";
+    if (!it->system->has_costs) {
+        return (struct phrase){""};
+    }
+    if (!it->scenario->machine.has_own_costs) {
+        return phrase_of("the processor costs of etcd*%s", others);
+    }
+    return phrase_of("costs in µs%s: read %g, write %g, message %g, entry %g, kilobyte %g", others,
+                     (double)costs->read / 1e3, (double)costs->write / 1e3, (double)costs->message / 1e3,
+                     (double)costs->entry / 1e3, (double)costs->kilobyte / 1e3);
+}
+
+struct phrase simulated_machine(const struct scenario *scenario) {
+    const struct machine_config *machine = &scenario->machine;
+    if (!machine->is_stated) {
+        return (struct phrase){""};
+    }
+    cJSON *written = cJSON_Parse(scenario->designs.written);
+    const struct subject it = subject_of(scenario, written, target_of(scenario));
+    const double own = it.system->port_bits_per_second, speed = own > 0 ? own : scenario->network.base.bits_per_second;
+    const bool is_port_written = machine->has_own_port || own == 0 || json_get(it.written, "bandwidth") != NULL;
+    struct phrase words = phrase_of("%u core%s%s, %g Gbit/s%s", it.system->cores, it.system->cores == 1 ? "" : "s",
+                                    mark_unless(machine->has_own_cores || json_get(it.written, "cores") != NULL),
+                                    speed / 1e9, mark_unless(is_port_written));
+    append(&words, ", ", phrase_of("%s", it.system->uses_tcp ? "TCP*" : ""));
+    append(&words, ", ", costs_words(&it));
+    cJSON_Delete(written);
+    return words;
+}
+
 /* ---- Designs ---- */
 
 static struct phrase system_words(const struct subject *it, const char *joint, bool has_parameters) {
@@ -326,6 +360,7 @@ struct phrase simulated_design(const struct scenario *scenario) {
     cJSON *written = cJSON_Parse(scenario->designs.written);
     const struct subject target = subject_of(scenario, written, target_of(scenario));
     struct phrase words = system_words(&target, "; ", true);
+    append(&words, "; ", simulated_machine(scenario));
     append(&words, "; ", others_words(scenario, written));
     append(&words, "; ", phrase_of("%s", scenario->designs.borrowed));
     cJSON_Delete(written);

@@ -16,5 +16,7 @@ struct phrase simulated_design(const struct scenario *scenario);
 struct phrase simulated_parameters(const struct scenario *scenario);
 /* "200 requests a second, 50% reads*; 3 attempts of 700 ms* within 2.1 s*"; "": there are no clients. */
 struct phrase simulated_clients(const struct scenario *scenario);
+/* "8 cores*, 10 Gbit/s*, TCP*, the processor costs of etcd*", of the clients' target; "": the machine is ideal. */
+struct phrase simulated_machine(const struct scenario *scenario);
 
 #endif

@@ -13,7 +13,8 @@ static bool shares_keys(const struct model *model) {
 }
 
 static bool takes_time_to_serve(const struct system_config *config) {
-    return dist_mean(&config->service) > 0 || config->has_request_service || config->has_key_service;
+    return dist_mean(&config->service) > 0 || config->has_request_service || config->has_key_service ||
+           config->has_costs;
 }
 
 /* The first of several equally near nodes would also get the callers whose numbers belong to farther nodes, and could

@@ -222,6 +222,13 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
                                   "at the end. So the system can survive one node failure less than you would expect.",
                               .advice = "A node that has lost its disk usually cannot rejoin by itself. The fault "
                                         "\"replace\" removes it, and adds a new one."},
+    [FINDING_IDEAL_MACHINE] =
+        {.name = "ideal-machine",
+         .level = FINDING_WARNING,
+         .meaning =
+             "The scenario leaves the processors or ports of a store or feed free. A typical machine would be over "
+             "half busy with this run's work, or would need seconds for a copy. So the results are too good.",
+         .advice = "Add \"machine\": \"typical\" at the top of the scenario, or state your own costs."},
     [FINDING_NODES_HALTED] = {.name = "nodes-halted",
                               .level = FINDING_WARNING,
                               .unit = FINDING_COUNT,
@@ -419,7 +426,7 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
                     "which the scenario does not state.",
          .advice = "State \"existing_keys\" and \"value_size\" in the workload, and a \"bandwidth\" in the network."},
     [FINDING_NO_CONGESTION] =
-        {.name = "no-congestion-control",
+        {.name = "bulk-under-loss",
          .level = FINDING_NOTE,
          .sentence = "{subject} sends bulk data over TCP with loss, which can be much slower than here: models have "
                      "neither packets nor congestion control",

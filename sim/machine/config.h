@@ -46,6 +46,13 @@ struct data_range {
     uint32_t value_bytes;
 };
 
+/* The processor time that a replicated store needs for each piece of its work. */
+struct processor_costs {
+    sim_time read, write;     /* a client's request, with its reply */
+    sim_time message;         /* to or from a peer */
+    sim_time entry, kilobyte; /* of its log; this work is serial */
+};
+
 struct system_config {
     const char *name;
     const struct model *model;
@@ -90,8 +97,10 @@ struct system_config {
     struct dist request_service, reply_service;
     struct dist timer_service; /* service time of timers and of disk completions */
     struct dist key_service;   /* additional service time for each key of a request */
-    bool has_request_service, has_reply_service, has_timer_service, has_key_service;
-    uint32_t queue_limit; /* maximum waiting messages, not counting those in service */
+    bool has_default_service, has_request_service, has_reply_service, has_timer_service, has_key_service;
+    bool has_costs;
+    struct processor_costs costs; /* an input with a stated service time takes that instead */
+    uint32_t queue_limit;         /* maximum waiting messages, not counting those in service */
     enum full_queue_policy when_full;
     enum queue_order queue_order; /* order in which requests are served */
     enum queue_bug queue_bug;

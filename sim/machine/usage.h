@@ -5,7 +5,14 @@
 #include "sim/machine/cluster.h"
 
 /* What a node's cores have been given to do since the start of the run. */
-enum core_work { CORE_WORK_REQUESTS, CORE_WORK_REPLIES, CORE_WORK_MESSAGES, CORE_WORK_OWN, CORE_WORK_COUNT };
+enum core_work {
+    CORE_WORK_REQUESTS,
+    CORE_WORK_REPLIES,
+    CORE_WORK_MESSAGES,
+    CORE_WORK_OWN,
+    CORE_WORK_LOG,
+    CORE_WORK_COUNT
+};
 sim_time cluster_core_work(const struct cluster *cluster, node_id id, enum core_work kind);
 
 /* The work that a disk has been given since the start of the run. */

@@ -6,10 +6,12 @@
 #define SIM_RUN_FULLNESS_H
 
 #include "sim/format/json_write.h"
+#include "sim/machine/work.h"
 #include "sim/run/run.h"
 
 /* From the most basic to the most derived: threads and connections also fill up when they wait for full cores. */
 enum resource_kind {
+    RESOURCE_LOG, /* the serial work on it. Until it is full, the cores spend their spare time on small batches */
     RESOURCE_CORES,
     RESOURCE_DISK,
     RESOURCE_PORT,
@@ -24,6 +26,7 @@ enum { RESOURCE_NAME_BYTES = 128 };
 struct resource {
     enum resource_kind kind;
     uint32_t system;
+    node_id node;
     char name[RESOURCE_NAME_BYTES];       /* "cores", "pool for db", "partition" */
     char where[RESOURCE_NAME_BYTES];      /* the node, "api/2"; the system, if the resource has a number */
     char where_name[RESOURCE_NAME_BYTES]; /* the same for readers: "Oregon 1" */
@@ -35,6 +38,7 @@ struct fullness {
     /* Those that were used at all. The first limits the run most; the others follow by their shares. */
     struct resource *resources;
     uint32_t count;
+    struct node_work *rates; /* by node: its work in a second; NULL: the result is empty */
     /* The system in which the cores of some node were full for longest. That may be another node at each time. */
     uint32_t crowded_system;
     sim_time crowded_time;

@@ -12,6 +12,7 @@
 #include "sim/load/config.h"
 #include "sim/machine/config.h"
 #include "sim/measure/metric.h"
+#include "sim/scenario/machine.h"
 #include "sim/scenario/version.h"
 
 struct challenge;
@@ -123,6 +124,7 @@ struct scenario {
 
     struct graph_config graph;
     struct network_config network;
+    struct machine_config machine;
     const struct system_config *systems;
     uint32_t system_count;
     const struct service_design *design; /* NULL: no system is a service */

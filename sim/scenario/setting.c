@@ -203,7 +203,20 @@ static bool replace(struct setting *setting, cJSON *parent, cJSON *old) {
     return true;
 }
 
+/* "typical" is short for an object without keys. */
+static void open_machine(const struct setting *setting) {
+    cJSON *root = setting->source->tree;
+    const cJSON *machine = json_get(root, "machine");
+    const bool is_short = cJSON_IsString(machine) && strcmp(machine->valuestring, "typical") == 0;
+    if (is_short && strncmp(setting->path, "machine.", strlen("machine.")) == 0) {
+        cJSON *object = cJSON_CreateObject();
+        json_set_place(&setting->source->places, object, json_place_of(&setting->source->places, machine));
+        cJSON_ReplaceItemInObjectCaseSensitive(root, "machine", object);
+    }
+}
+
 static bool apply(struct setting *setting) {
+    open_machine(setting);
     cJSON *at = setting->source->tree;
     const char *path = setting->path;
     for (;;) {

@@ -19,7 +19,8 @@ static struct phrase core_work_words(const struct run *run, const struct system_
     static const char *const names[CORE_WORK_COUNT] = {[CORE_WORK_REQUESTS] = "requests",
                                                        [CORE_WORK_REPLIES] = "replies of other systems",
                                                        [CORE_WORK_MESSAGES] = "messages between its nodes",
-                                                       [CORE_WORK_OWN] = "timers and work of its own"};
+                                                       [CORE_WORK_OWN] = "timers and work of its own",
+                                                       [CORE_WORK_LOG] = "its log"};
     sim_time sums[CORE_WORK_COUNT] = {0}, all = 0;
     int most = 0;
     for (int kind = 0; kind < CORE_WORK_COUNT; kind++) {

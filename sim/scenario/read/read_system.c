@@ -542,7 +542,7 @@ static void read_service(struct reader *reader, const cJSON *item, struct system
         if (index < types) {
             type_has_service[index] = reader_dist(reader, child, &type_services[index]);
         } else if (index == types) {
-            reader_dist(reader, child, &system->service);
+            system->has_default_service = reader_dist(reader, child, &system->service);
         } else if (index == types + 1) {
             system->has_request_service = reader_dist(reader, child, &system->request_service);
         } else if (index == types + 2) {
@@ -631,6 +631,9 @@ static void read_system(struct reader *reader, const cJSON *item, struct system_
     reader_object(reader, &system_type, item, system);
     if (!cJSON_IsObject(item)) {
         return;
+    }
+    if (scenario->machine.is_stated && json_get(item, "cores") == NULL) {
+        system->cores = scenario->machine.cores;
     }
     read_model(reader, item, system);
     check_system(reader, item, system);

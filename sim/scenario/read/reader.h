@@ -145,6 +145,8 @@ enum { ABILITY_VERSIONS = OPERATION_COUNT, ABILITY_LIFETIMES, ABILITY_GROUPS, AB
 uint64_t reader_abilities(const struct model *model);
 const char *reader_ability_name(uint32_t ability); /* as in "the model has no operation NAME"; NULL: there is none */
 void read_links(struct reader *reader, const cJSON *network);
+bool read_machine(struct reader *reader, const struct field *field, const cJSON *item, void *to);
+void machine_fill(struct reader *reader);       /* ports and costs */
 void transport_fill(struct reader *reader);     /* gives products their transport, once the faults are read */
 void existing_data_fill(struct reader *reader); /* gives systems their "existing_keys", once the workloads are read */
 void read_route(struct reader *reader, const cJSON *item, uint32_t target, bool is_placed, struct call_policy *policy);
@@ -205,7 +207,7 @@ extern const struct object_type dist_type, network_type, path_type, link_type, m
     system_type, use_type, policy_type, breaker_type, disk_type, periodic_sync_type, clock_type, queue_type,
     workload_type, arrivals_type, keys_type, retries_type, phase_type, fault_type, partition_type, one_way_type,
     trigger_type, random_faults_type, expectation_type, bounds_type, target_type, scenario_type, mix_type, prices_type,
-    inputs_type, graph_type, followers_type, limit_type, objective_type, chance_type, guess_type;
+    inputs_type, graph_type, followers_type, limit_type, objective_type, chance_type, guess_type, machine_type;
 const struct object_type *scenario_object_type(size_t index); /* these, then those of extensions, then NULL */
 /* The object type of the field's value, or of the values in it; NULL: none. */
 const struct object_type *field_part(const struct field *field);

@@ -1,4 +1,5 @@
-/* A product uses the transport that it really has, unless the file says how its messages travel. */
+/* A product uses the transport that it really has, and a stated machine uses TCP, unless the file says how its messages
+ * travel. */
 #include "sim/scenario/corrections.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/like.h"
@@ -25,14 +26,26 @@ static bool has_fault_of_datagrams(const struct scenario *scenario) {
     return false;
 }
 
+/* Real programs have a TCP of their own. */
+static bool gets_tcp(const struct reader *reader, const struct system_config *system) {
+    const cJSON *root = reader->source->tree;
+    const struct product *product = like_product(json_get(json_get(root, "systems"), system->name));
+    if (product != NULL && product->uses_udp) {
+        return false;
+    }
+    if (reader->scenario->machine.is_stated) {
+        return system->model->check_system == NULL;
+    }
+    return product != NULL && correction_applies(root, "product-transport");
+}
+
 void transport_fill(struct reader *reader) {
     cJSON *root = reader->source->tree;
-    if (!correction_applies(root, "product-transport") || states_transport(json_get(root, "network"))) {
+    if (states_transport(json_get(root, "network"))) {
         return;
     }
     for (uint32_t i = 0; i < reader->scenario->system_count; i++) {
-        const struct product *product = like_product(json_get(json_get(root, "systems"), reader->systems[i].name));
-        if (product == NULL || product->uses_udp) {
+        if (!gets_tcp(reader, &reader->systems[i])) {
             continue;
         }
         if (has_fault_of_datagrams(reader->scenario)) {

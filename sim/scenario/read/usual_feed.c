@@ -145,7 +145,22 @@ static void complete_workload(cJSON *workload, const cJSON *feed, bool is_alone,
     }
 }
 
+/* They take the place of the round guesses. */
+static void add_times_of_machine(cJSON *systems, const cJSON *feed) {
+    char *name = memory_format("%s-store", feed->string);
+    if (!has_model(member(systems, name))) {
+        cJSON *store = cJSON_CreateObject(), *service = cJSON_AddObjectToObject(store, "service");
+        json_set_time(service, "request", FEED_STORE_REQUEST);
+        json_set_time(service, "key", FEED_STORE_KEY);
+        fill(systems, name, store, 2);
+    }
+    free(name);
+}
+
 static void complete_feed(cJSON *root, cJSON *systems, cJSON *feed, const struct scenario *scenario) {
+    if (scenario->machine.is_stated) {
+        add_times_of_machine(systems, feed);
+    }
     const char *replicated =
         scenario->version.feeds_read_locally ? add_replicated_store(systems, feed, &scenario->network) : NULL;
     const char *store = replicated != NULL ? replicated : add_system(systems, feed, "store", usual_store);

@@ -103,7 +103,7 @@ static void add_faults(const struct scenario *scenario, struct recovery *recover
         }
         add_case(scenario, recovery, RECOVERY_CRASH, i);
         add_case(scenario, recovery, RECOVERY_DELAY, i);
-        if (system->has_key_service ||
+        if (system->has_key_service || system->has_costs ||
             dist_mean(system->has_request_service ? &system->request_service : &system->service) > 0 ||
             has_step(scenario->design, i, STEP_COMPUTE)) {
             add_case(scenario, recovery, RECOVERY_SLOW, i);

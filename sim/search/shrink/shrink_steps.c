@@ -244,7 +244,8 @@ static bool shrink_system(struct shrink *shrink, int system) {
 }
 
 bool shrink_machines(struct shrink *shrink) {
-    bool is_smaller = false;
+    cJSON *ideal = shrink_copy(shrink);
+    bool is_smaller = try_without_member(shrink, ideal, ideal, "machine");
     for (int i = 0; i < cJSON_GetArraySize(get(shrink->best, "systems")); i++) {
         is_smaller = shrink_system(shrink, i) || is_smaller;
     }

@@ -36,7 +36,7 @@ void explore_simplify(const struct scenario *scenario, struct plain_scenario *pl
         system->service = dist_constant(0);
         system->type_services = NULL;
         system->has_request_service = system->has_reply_service = system->has_timer_service = false;
-        system->has_key_service = false;
+        system->has_key_service = system->has_costs = false;
     }
     make_plain(&network->base);
     for (uint32_t i = 0; i < network->link_count; i++) {

@@ -319,7 +319,7 @@ static void write_scenario(const struct script *script, const char *check, cJSON
     /* Extra time, in which the last step completes. */
     const sim_time rest = script->longest > 0 ? script->longest : SIM_MILLISECOND;
     derive_drop(root, KEY_EXPERIMENT | KEY_LOAD_START);
-    drop(root, (const char *const[]){"warmup", "duration", NULL});
+    drop(root, (const char *const[]){"warmup", "duration", "machine", NULL});
     json_set_time(root, "duration", end_of(script) + rest);
     cJSON *faults = cJSON_AddArrayToObject(root, "faults");
     write_network(cJSON_GetObjectItemCaseSensitive(root, "network"));
