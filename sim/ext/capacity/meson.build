@@ -1,9 +1,12 @@
 ext_command += files(
   'command/capacity.c',
+  'command/capacity_designs.c',
   'command/capacity_picture.c',
 )
 ext_study += files(
   'study/capacity.c',
   'study/capacity_json.c',
   'study/curve.c',
+  'study/knee.c',
+  'study/ranges.c',
 )

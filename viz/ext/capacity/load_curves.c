@@ -38,6 +38,12 @@ static struct phrase capacity_words(const struct load_curve *curve) {
     if (curve->outcome == CAPACITY_NONE) {
         return phrase_of("no load holds");
     }
+    if (curve->low > 0) {
+        char high[48];
+        load_dial_print(curve->counts_clients, curve->low, load, sizeof load);
+        load_dial_print(curve->counts_clients, curve->high, high, sizeof high);
+        return isinf(curve->high) ? phrase_of("at least %s", load) : phrase_of("%s to %s", load, high);
+    }
     return phrase_of("capacity %s%s", curve->outcome == CAPACITY_UNLIMITED ? "at least " : "", load);
 }
 
@@ -81,7 +87,7 @@ static void draw_curve(const struct chart *chart, const struct load_curve *curve
         }
     }
     chart_curve(chart, points, curve->count, pen);
-    if (curve->outcome == CAPACITY_FOUND) {
+    if (curve->outcome == CAPACITY_FOUND && curve->low == 0) {
         const double x = snap(chart_x(chart, curve->capacity));
         canvas_line(chart->canvas, x, chart->plot.y, x, chart->plot.y + chart->plot.height,
                     (struct pen){pen.ink, 1, 0.8, 4});
@@ -143,9 +149,11 @@ void load_curves_draw(struct canvas *canvas, struct rect area, const char *title
                       uint32_t count) {
     assert(count >= 1 && count <= LOAD_CURVES_MOST);
     const struct curves all = {curves, count};
-    double top = area.y + chart_head(canvas, area, title,
-                                     "One run at each load. Times are those of served requests without a fault. A "
-                                     "dashed vertical line is a capacity.");
+    const struct phrase about =
+        phrase_of("One run at each load. Times are those of served requests without a fault. %s",
+                  curves->low > 0 ? "The curves have the middle costs; each capacity is a range over two fits."
+                                  : "A dashed vertical line is a capacity.");
+    double top = area.y + chart_head(canvas, area, title, about.text);
     top += draw_legend(canvas, (struct rect){area.x, top, area.width, 0}, all);
     const double step = (area.y + area.height - top + GAP) / FIGURES;
     for (enum figure figure = FIGURE_MEDIAN; figure < FIGURES; figure++) {

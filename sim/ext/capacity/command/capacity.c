@@ -3,6 +3,7 @@
 
 #include "sim/account/account.h"
 #include "sim/account/load/load_dial.h"
+#include "sim/account/simulated.h"
 #include "sim/base/memory.h"
 #include "sim/base/shell.h"
 #include "sim/base/units.h"
@@ -38,8 +39,9 @@ struct study {
     struct capacity *capacities;
     struct findings **findings; /* of each point's run at `held`, or else at `failed`; NULL: it was not made */
     uint64_t count, done;
-    double wanted;               /* the load that has to hold; 0: none */
-    uint64_t enough;             /* the first point that takes it; `count`: none */
+    double wanted;   /* the load that has to hold; 0: none */
+    uint64_t enough; /* the first point that takes it; `count`: none */
+    struct design_capacities designs;
     struct guess_search guesses; /* for the point that decides the answer */
 };
 
@@ -153,7 +155,7 @@ static void print_one(const struct capacity *capacity) {
         print_resources(capacity);
     }
     if (capacity->fullness.count > 0 && resources[0].share >= nearly_full && resources[0].kind != RESOURCE_SYNCS &&
-        !capacity->counts_clients) {
+        !capacity->counts_clients && capacity->brief == NULL) {
         printf("\nnote: a backlog may be growing at this load, so a longer run may find a lower capacity\n");
     }
 }
@@ -215,6 +217,13 @@ static void print_notes(const struct study *study) {
             "\nnote: \"expect\" bounds no metric, except with \"effect\". So this is the highest load that the system "
             "keeps up with,\nhowever slow its replies are\n");
     }
+    if (study->grid.axis_count > 0 && machine_has_fitted_costs(study->scenarios[0])) {
+        printf("\nnote: these capacities have the middle costs. Without --vary, you get a range over two fits\n");
+    }
+    if (study->capacities[0].brief != NULL) {
+        printf("\nnote: short runs found this limit, and they can miss rare snapshots. A bound in \"expect\" asks for "
+               "whole runs\n");
+    }
     if (design_has_cache(study->scenarios[0]->design)) {
         printf("\nnote: caches start empty; a warm one may carry more. To fill it first, begin with a phase of low "
                "load\n");
@@ -241,11 +250,21 @@ static void print_findings(const struct study *study) {
 }
 
 static void print(const struct study *study) {
-    printf("%s   ", study->scenarios[0]->title);
+    printf("%s   ", study->designs.count > 1 ? study->scenarios[0]->path : study->scenarios[0]->title);
     if (study->seeds.first < study->last_seed) {
         printf("seeds %" PRIu64 "-%" PRIu64 ", 95%% intervals\n\n", study->seeds.first, study->last_seed);
     } else {
         printf("seed %" PRIu64 "\n\n", study->seeds.first);
+    }
+    const struct scenario *scenario = study->scenarios[0];
+    if (scenario->machine.is_stated) {
+        const struct phrase machine = simulated_machine(scenario);
+        printf("  machine  %s%s\n\n", machine.text, strchr(machine.text, '*') != NULL ? " (" SIMULATED_KEY ")" : "");
+    }
+    if (study->designs.count > 0) {
+        design_capacities_print(&study->designs);
+        printf("\n%s in detail%s\n", study->designs.count > 1 ? "The first design" : "The design",
+               machine_has_fitted_costs(scenario) ? ", with the middle costs" : "");
     }
     if (study->grid.axis_count == 0) {
         print_one(&study->capacities[0]);
@@ -291,6 +310,7 @@ static void print_json(const struct study *study) {
         json_end(&json);
     }
     json_end(&json);
+    design_capacities_put(&study->designs, &json);
     report_guess_search_json(study->scenarios[deciding_point(study)], &study->guesses, &json);
     json_end(&json);
 }
@@ -418,8 +438,8 @@ static void find_findings(struct study *study) {
     struct text errors = {0}; /* the search has read the same scenarios, so only a signal can be one */
     for (uint64_t point = 0; point < study->done && errors.length == 0; point++) {
         const struct capacity *capacity = &study->capacities[point];
-        if (capacity_account(study->scenarios[point], built_in_models(), described_load(capacity), capacity->seed,
-                             account, &errors)) {
+        const struct scenario *tried = capacity->brief != NULL ? capacity->brief : study->scenarios[point];
+        if (capacity_account(tried, built_in_models(), described_load(capacity), capacity->seed, account, &errors)) {
             study->findings[point] = findings_copy(&account->findings);
         }
     }
@@ -427,7 +447,26 @@ static void find_findings(struct study *study) {
     free(account);
 }
 
+/* People should know this before they wait. */
+static void tell_what_comes(const struct study *study) {
+    const struct scenario *scenario = study->scenarios[0];
+    if (!capacity_has_costs(scenario)) {
+        struct text command = {0};
+        options_write(study->line, NULL, &command);
+        fprintf(stderr,
+                "note: processors and ports take no time in this file, so its capacity says little. To give them "
+                "costs:\n  %s --set machine=typical\n\n",
+                command.bytes);
+        text_free(&command);
+    } else if (machine_has_fitted_costs(scenario) && capacity_needs_whole_runs(scenario)) {
+        fprintf(stderr,
+                "note: faults, bounds and changing loads need whole runs, which can take minutes for each design%s\n\n",
+                scenario->fault_count > 0 ? ".\nTo leave out the faults, add --set faults=null" : "");
+    }
+}
+
 static enum exit_status search(struct study *study) {
+    tell_what_comes(study);
     struct capacity_options options = options_of(study);
     options.progress = show_progress;
     options.context = study;
@@ -488,7 +527,7 @@ static void tell_first_loads(const struct study *study) {
 static void tell_stop(const struct study *study, bool was_searching) {
     const struct seed_range seeds = study->seeds;
     if (!was_searching) {
-        stopped_tell("stopped after the capacity was found, before all guesses were tried");
+        stopped_tell("stopped after the capacity was found, before all guesses and designs were tried");
         stopped_begin_again("--seeds", "%" PRIu64, seeds.first);
     } else if (study->done == 0) {
         tell_first_loads(study);
@@ -517,6 +556,10 @@ static enum exit_status run_capacity(const struct invocation *line) {
     if (status != EXIT_INPUT && !was_searching) {
         find_findings(&study);
         try_guesses(&study);
+        if (study.grid.axis_count == 0) {
+            const struct capacity_options options = options_of(&study);
+            design_capacities_find(line, study.scenarios[0], &options, &study.designs);
+        }
     }
     const int stopped = stop_end();
     if (status != EXIT_INPUT && study.done > 0) {
@@ -528,8 +571,8 @@ static enum exit_status run_capacity(const struct invocation *line) {
         tell_stop(&study, was_searching);
     }
     if (status != EXIT_INPUT && stopped == 0 && pictures_are_wanted(line)) {
-        const struct capacity_options options = options_of(&study);
-        const struct found_capacities found = {&study.grid, study.scenarios, study.capacities, study.done, &options};
+        const struct found_capacities found = {&study.grid, study.scenarios, study.capacities, study.done,
+                                               &study.designs};
         fflush(stdout);
         status = exit_worse(status, capacity_write_pictures(line, &found));
     }
@@ -538,6 +581,7 @@ static enum exit_status run_capacity(const struct invocation *line) {
         capacity_free(&study.capacities[point]);
         scenario_free(study.scenarios[point]);
     }
+    design_capacities_free(&study.designs);
     guess_search_free(&study.guesses);
     free(study.capacities);
     free((void *)study.findings);
@@ -579,7 +623,7 @@ const struct command command_capacity = {
              "threads, a pool, a disk, a network port, a partition), and what would be full\n"
              "next. The rates of several workloads keep their proportions; faults stay as they\n"
              "are. If the scenario has guesses, it says which of their values change the\n"
-             "capacity by 10%, or decide whether --load holds.\n",
+             "capacity by 10%, or decide whether --load holds. With \"designs\", it compares them.\n",
     .notes = "Exit status 1 if no load holds, or if --load is not within the capacity; 3 if\n"
              "--load holds only with some values of a guess.\n\n"
              "examples:\n"

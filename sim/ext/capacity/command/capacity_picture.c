@@ -41,43 +41,28 @@ static bool add_points(struct measured *measured, const struct found_capacities 
     return is_good;
 }
 
-static bool add_design(struct measured *measured, const struct invocation *line, const struct found_capacities *found,
-                       const char *name) {
-    if (strcmp(name, designs_chosen_name(found->scenarios[0])) == 0) {
-        return add_curve(measured, found->scenarios[0], &found->capacities[0], phrase_of("%s", name));
-    }
-    const struct option_list given = option_list(line, "--set");
-    const struct scenario_options reading = {
-        .models = built_in_models(), .sets = given.items, .set_count = given.count, .design = name};
-    struct scenario *scenario = scenario_read(found->scenarios[0]->path, &reading, &measured->errors);
-    struct capacity capacity = {0};
-    const bool is_good = scenario != NULL && capacity_find(scenario, found->options, &capacity, &measured->errors) &&
-                         add_curve(measured, scenario, &capacity, phrase_of("%s", name));
-    capacity_free(&capacity);
-    scenario_free(scenario);
-    return is_good;
-}
-
-static bool measure(struct measured *measured, const struct invocation *line, const struct found_capacities *found) {
-    const struct named_designs *designs = &found->scenarios[0]->designs;
-    const struct option_list given = option_list(line, "--set");
-    if (designs->count == 0 || found->grid->axis_count > 0 ||
-        designs_count_changes(given.items, given.count) < given.count) {
+static bool measure(struct measured *measured, const struct found_capacities *found) {
+    const struct design_capacities *designs = found->designs;
+    if (designs->count == 0) {
         return add_points(measured, found);
     }
-    bool is_good = true;
-    for (uint32_t i = 0; i < designs->count && is_good; i++) {
-        is_good = add_design(measured, line, found, designs->names[i]);
+    for (const struct capacity_range *it = designs->ranges; it < designs->ranges + designs->count; it++) {
+        struct load_curve *curve = &measured->curves[measured->count++];
+        progress_print("curve %u", measured->count);
+        if (!curve_measure_range(it, built_in_models(), curve, &measured->errors)) {
+            return false;
+        }
+        curve->name = phrase_of("%s", it->scenario->designs.count > 0 ? designs_chosen_name(it->scenario) : "");
     }
-    return is_good;
+    return true;
 }
 
 enum exit_status capacity_write_pictures(const struct invocation *line, const struct found_capacities *found) {
     enum { WIDTH = 1280, HEIGHT = 800, MARGIN = 22 };
     const double scale = 1.25;
     struct measured *measured = memory_new(1, sizeof *measured);
-    struct phrase title = phrase_of("%s: latency against load", found->scenarios[0]->title);
-    bool is_good = measure(measured, line, found);
+    struct phrase title = phrase_of("%s: latency against load", found->designs->count > 1 ? "Designs" : found->scenarios[0]->title);
+    bool is_good = measure(measured, found);
     progress_clear();
     if (!is_good) {
         fprintf(stderr, "spacelike %s: no picture: %s", line->command, measured->errors.bytes);

@@ -5,16 +5,20 @@
 #include "sim/account/load/later_work.h"
 #include "sim/account/load/load_dial.h"
 #include "sim/base/memory.h"
+#include "sim/ext/capacity/study/knee.h"
+#include "sim/format/json.h"
 #include "sim/host/stop.h"
 #include "sim/run/cut_off_doubt.h"
 #include "sim/run/words/expectation.h"
+#include "sim/scenario/derive.h"
 
 #include <assert.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
-static const double precision = 0.02; /* bisection ends when two loads differ by at most this share */
+static const double precision = 0.02;       /* bisection ends when two loads differ by at most this share */
+static const double short_precision = 0.05; /* of short runs, likewise */
 static const double level = 0.95;
 /* A run cannot tell a backlog that grows slowly from a steady one, so the capacity is this share below the lowest load
  * at which one was seen to grow. */
@@ -41,6 +45,7 @@ struct bracket {
     struct text failure;
     bool is_backlog; /* one grows at `failed` */
     struct fullness fullness;
+    struct scenario *brief; /* as in struct capacity */
 };
 
 /* ---- One run ---- */
@@ -300,6 +305,7 @@ static void try_load(struct search *search, struct bracket *bracket, double load
 static void bracket_free(struct bracket *bracket) {
     text_free(&bracket->failure);
     fullness_free(&bracket->fullness);
+    scenario_free(bracket->brief);
 }
 
 /* ---- What is no overload ---- */
@@ -376,12 +382,12 @@ static void skip_start_up(struct search *search, uint64_t seed) {
 
 /* Deadlines and bounded queues turn an overload into failures instead of a backlog. So without goals, hardly more may
  * fail than at a load at which nothing is half full: one point, plus three standard errors of that share. */
-static void allow_usual_failures(struct search *search, uint64_t seed) {
+static void allow_usual_failures(struct search *search, uint64_t seed, double start) {
     search->most_failed = 1;
     if (has_goals(search->dial.scenario)) {
         return;
     }
-    double load = load_dial_round(&search->dial, search->dial.own);
+    double load = load_dial_round(&search->dial, start);
     struct trial trial = run_trial(search, seed, load);
     while (!search->has_failed && trial.operations.failed > 0 && fullest_share(&trial.fullness) >= 0.5 &&
            load > search->dial.least) {
@@ -445,6 +451,46 @@ static struct bracket search_seed(struct search *search, uint64_t seed, double s
     return bracket;
 }
 
+/* Short runs check nothing, so a whole run at a low load has to hold too. */
+static bool holds_lightly(struct search *search, uint64_t seed, double limit) {
+    struct bracket light = {.seed = seed};
+    try_load(search, &light, load_dial_round(&search->dial, fmin(search->dial.own, limit / 20)));
+    bracket_free(&light);
+    return light.held > 0;
+}
+
+/* `first` is the result of the first seed; NULL: this is that seed. Later seeds start there, with small steps. */
+static struct bracket find_limit(struct search *search, uint64_t seed, const struct capacity *first, double start) {
+    const struct scenario *scenario = search->dial.scenario;
+    struct knee knee = {0};
+    if (first == NULL || first->brief != NULL) {
+        knee = knee_find(scenario, search->options, seed, first != NULL ? first->failed : 0);
+        search->runs += knee.runs;
+    }
+    if (first == NULL) {
+        allow_usual_failures(search, seed, knee.held > 0 ? fmin(search->dial.own, knee.held / 20) : search->dial.own);
+    }
+    if (knee.held == 0 || !holds_lightly(search, seed, knee.held)) {
+        knee_free(&knee);
+        return search_seed(search, seed, start, first != NULL ? precision : 1);
+    }
+    if (capacity_needs_whole_runs(scenario)) {
+        knee_free(&knee);
+        return knee.failed > 0 ? search_seed(search, seed, knee.held, 2 * short_precision)
+                               : search_seed(search, seed, start, 1);
+    }
+    struct bracket bracket = {.seed = seed,
+                              .held = knee.held,
+                              .failed = knee.failed,
+                              .is_backlog = knee.failed > 0,
+                              .fullness = knee.fullness,
+                              .brief = knee.brief};
+    if (knee.failed > 0) {
+        text_add(&bracket.failure, "a backlog grows");
+    }
+    return bracket;
+}
+
 /* ---- What would be full next ---- */
 
 /* Cores, disks and ports have a base load and a cost for each operation, which two runs separate. The time for which
@@ -495,12 +541,18 @@ static void pass_over_steady(const struct capacity *capacity) {
 static void look_ahead(struct search *search, struct capacity *capacity) {
     const struct fullness *fullness = &capacity->fullness;
     struct bracket half = {.seed = capacity->seed};
+    const struct load_dial whole = search->dial;
+    const bool is_skipped = capacity->brief != NULL && search->options->skips_next;
+    if (capacity->brief != NULL) {
+        search->dial = load_dial_of(capacity->brief);
+    }
     double load = load_dial_round(&search->dial, capacity->held / 2);
-    if (load < capacity->held && fullness->count > 0 && !search->has_failed) {
+    if (load < capacity->held && fullness->count > 0 && !search->has_failed && !is_skipped) {
         try_load(search, &half, load);
     } else {
         load = 0;
     }
+    search->dial = whole;
     free(capacity->full_at);
     capacity->full_at = memory_new(fullness->count, sizeof *capacity->full_at);
     for (uint32_t i = 0; i < fullness->count; i++) {
@@ -508,7 +560,8 @@ static void look_ahead(struct search *search, struct capacity *capacity) {
         capacity->full_at[i] =
             estimate_full_at(resource, capacity->held, fullness_find(&half.fullness, resource), load);
     }
-    if (!capacity->counts_clients) { /* closed clients keep the limiting resource busy over a wide range */
+    /* Closed clients keep the limiting resource busy over a wide range, and so does a leader that batches. */
+    if (!capacity->counts_clients && capacity->brief == NULL) {
         pass_over_steady(capacity);
     }
     if (fullness->count > 0 && isfinite(capacity->full_at[0]) && fullness->resources[0].kind >= RESOURCE_POOL) {
@@ -540,6 +593,8 @@ static void adopt(struct capacity *capacity, struct bracket *bracket) {
     text_free(&capacity->failure);
     fullness_free(&capacity->fullness);
     capacity->outcome = bracket->held == 0 ? CAPACITY_NONE : bracket->failed == 0 ? CAPACITY_UNLIMITED : CAPACITY_FOUND;
+    scenario_free(capacity->brief);
+    capacity->brief = bracket->brief;
     capacity->seed = bracket->seed;
     capacity->held = bracket->held;
     capacity->failed = bracket->failed;
@@ -551,21 +606,19 @@ static void adopt(struct capacity *capacity, struct bracket *bracket) {
     }
 }
 
-/* Later seeds start at the first one's result, with small steps. */
 static void search_seeds(struct search *search, struct capacity *capacity) {
     const struct capacity_options *options = search->options;
     double *limits = memory_new(options->seed_count, sizeof *limits), blur = 0;
     double start = options->start > 0 ? options->start : search->dial.own;
     for (uint32_t i = 0; i < options->seed_count && capacity->outcome == CAPACITY_FOUND; i++) {
         skip_start_up(search, options->first_seed + i);
-        if (i == 0) {
-            allow_usual_failures(search, options->first_seed);
-        }
-        struct bracket bracket = search_seed(search, options->first_seed + i, start, i > 0 ? precision : 1);
+        struct bracket bracket = find_limit(search, options->first_seed + i, i > 0 ? capacity : NULL, start);
         const double half_gap = (bracket.failed - bracket.held - (search->dial.counts_clients ? 1 : 0)) / 2;
         start = i == 0 ? bracket.held : start;
         limits[i] = bracket.held + half_gap;
-        if (bracket.is_backlog && bracket.held > 0) {
+        if (bracket.brief != NULL) {
+            limits[i] = bracket.held;
+        } else if (bracket.is_backlog && bracket.held > 0) {
             limits[i] = fmin(bracket.held, load_dial_round(&search->dial, bracket.failed * (1 - headroom)));
         }
         if (i == 0 && bracket.is_backlog && limits[i] < bracket.held && !search->has_failed) {
@@ -579,7 +632,7 @@ static void search_seeds(struct search *search, struct capacity *capacity) {
             bracket_free(&bracket);
             break;
         }
-        blur += half_gap;
+        blur += bracket.brief != NULL ? short_precision * bracket.held : half_gap;
         capacity->seed_count++;
         capacity->start_up = search->dial.warmup > capacity->start_up ? search->dial.warmup : capacity->start_up;
         if (i == 0 || bracket.held == 0 || bracket.failed == 0) {
@@ -622,6 +675,31 @@ void capacity_free(struct capacity *capacity) {
     fullness_free(&capacity->fullness);
     free(capacity->full_at);
     capacity->full_at = NULL;
+    scenario_free(capacity->brief);
+    capacity->brief = NULL;
+}
+
+bool capacity_has_costs(const struct scenario *scenario) {
+    cJSON *tree = derive_tree(scenario);
+    bool has_store = false;
+    bool has_cost = scenario->network.base.bits_per_second > 0 || scenario->design != NULL;
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        const struct system_config *system = &scenario->systems[i];
+        has_store = has_store || system->is_replicated || machine_is_feed_store(scenario, i);
+        has_cost = has_cost || system->port_bits_per_second > 0 ||
+                   json_get(json_get(json_get(tree, "systems"), system->name), "service") != NULL;
+    }
+    cJSON_Delete(tree);
+    return has_cost || !has_store;
+}
+
+bool capacity_needs_whole_runs(const struct scenario *scenario) {
+    cJSON *tree = derive_tree(scenario), *steady = derive_tree(scenario);
+    derive_drop(steady, KEY_LOAD_CHANGE);
+    const bool is_steady = cJSON_Compare(tree, steady, true);
+    cJSON_Delete(tree);
+    cJSON_Delete(steady);
+    return !is_steady || scenario->fault_count > 0 || scenario->denied.count > 0 || has_goals(scenario);
 }
 
 bool capacity_holds(const struct scenario *scenario, const struct model_list *models, double load, uint64_t seed,
@@ -630,7 +708,7 @@ bool capacity_holds(const struct scenario *scenario, const struct model_list *mo
     struct search search = {.options = &options, .dial = load_dial_of(scenario), .errors = errors};
     struct bracket bracket = {.seed = seed};
     skip_start_up(&search, seed);
-    allow_usual_failures(&search, seed);
+    allow_usual_failures(&search, seed, search.dial.own);
     if (!search.has_failed) {
         try_load(&search, &bracket, load);
     }

@@ -2,7 +2,10 @@
  *
  * For each seed, a search widens its steps until one load holds and another fails, and then bisects. It assumes that
  * what fails at one load fails at all higher ones. Each seed gives one value, and the interval is Student's, widened by
- * the precision of the search. Runs follow one another in this process, so a web page can search too. */
+ * the precision of the search. Runs follow one another in this process, so a web page can search too.
+ *
+ * For a replicated store, short runs estimate the limit first (knee.h). They are the answer, unless a bound, a fault or
+ * a changing load needs whole runs. */
 #ifndef SIM_STUDY_CAPACITY_CAPACITY_H
 #define SIM_STUDY_CAPACITY_CAPACITY_H
 
@@ -18,6 +21,7 @@ struct capacity_options {
     uint32_t seed_count;    /* from 1 to CAPACITY_MOST_SEEDS */
     double start;           /* the first load to try; 0: the scenario's own */
     double most_operations; /* that one run can afford; 0: two million */
+    bool skips_next;        /* the caller does not ask what would be full next, which saves a run */
     /* Called before each run; false stops the search. May be NULL. */
     bool (*progress)(void *context, uint64_t seed, const char *load);
     void *context;
@@ -43,6 +47,7 @@ struct capacity {
     uint64_t seed;
     double held, failed;      /* the loads on both sides of its limit; 0: there is none */
     struct text failure;      /* the first expectation that fails at `failed`, with its value */
+    struct scenario *brief;   /* the short run at `held`; NULL: whole runs have decided */
     bool is_backlog;          /* a backlog grows at `failed`; `failure` names it if no expectation fails */
     struct fullness fullness; /* at `held` */
     /* For each of these resources, the load at which it would be full if nothing else were; infinite if it does not
@@ -57,6 +62,10 @@ struct capacity {
 bool capacity_find(const struct scenario *scenario, const struct capacity_options *options, struct capacity *capacity,
                    struct text *errors);
 void capacity_free(struct capacity *capacity);
+
+/* False: its stores and feeds have free processors and ports, so a search finds no limit, or an artefact. */
+bool capacity_has_costs(const struct scenario *scenario);
+bool capacity_needs_whole_runs(const struct scenario *scenario); /* because of a bound, a fault or a changing load */
 
 /* Whether this load holds in one run. False, with `errors`, if the scenario is not valid at it. */
 bool capacity_holds(const struct scenario *scenario, const struct model_list *models, double load, uint64_t seed,

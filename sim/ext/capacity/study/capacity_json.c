@@ -32,6 +32,7 @@ void capacity_put_json(const struct capacity *capacity, struct json_writer *json
     json_put_number(json, "high", capacity->load.high);
     json_put_number(json, "own_load", capacity->own);
     json_put_count(json, "runs", capacity->runs);
+    json_put_bool(json, "short_runs", capacity->brief != NULL);
     json_put_count(json, "seeds", capacity->seed_count);
     json_put_number(json, "start_up_s", (double)capacity->start_up / 1e9);
     json_put_seed(json, "seed", capacity->seed);

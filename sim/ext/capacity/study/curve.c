@@ -3,6 +3,8 @@
 #include "sim/account/account.h"
 #include "sim/account/load/load_dial.h"
 #include "sim/base/memory.h"
+#include "sim/format/json.h"
+#include "sim/scenario/derive.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -71,7 +73,8 @@ static struct curve_point point_of(const struct run_cells *cells, uint32_t kinds
 
 bool curve_measure(const struct scenario *scenario, const struct model_list *models, const struct capacity *capacity,
                    struct load_curve *curve, struct text *errors) {
-    const struct load_dial dial = load_dial_of(scenario);
+    const struct scenario *tried = capacity->brief != NULL ? capacity->brief : scenario;
+    const struct load_dial dial = load_dial_of(tried);
     /* If no load holds, the scenario's own shows why. */
     const double middle = capacity->outcome == CAPACITY_NONE ? capacity->own : capacity->load.value;
     struct run_account *account = memory_new(1, sizeof *account);
@@ -82,11 +85,36 @@ bool curve_measure(const struct scenario *scenario, const struct model_list *mod
     for (uint32_t i = 0; i < CURVE_MOST_POINTS && is_good; i++) {
         const double load = load_dial_round(&dial, middle * shares[i]);
         if (curve->count == 0 || load > curve->points[curve->count - 1].load) {
-            is_good = capacity_account(scenario, models, load, capacity->seed, account, errors);
+            is_good = capacity_account(tried, models, load, capacity->seed, account, errors);
             curve->points[curve->count] = point_of(&account->cells, kinds, load);
             curve->count += is_good;
         }
     }
     free(account);
+    return is_good;
+}
+
+static struct scenario *with_machine_of(const struct scenario *scenario, const struct scenario *other) {
+    cJSON *tree = derive_tree(scenario), *given = derive_tree(other);
+    cJSON_ReplaceItemInObjectCaseSensitive(tree, "machine", cJSON_Duplicate(json_get(given, "machine"), true));
+    struct scenario *changed = derive_read(scenario, tree, NULL);
+    cJSON_Delete(tree);
+    cJSON_Delete(given);
+    return changed;
+}
+
+bool curve_measure_range(const struct capacity_range *range, const struct model_list *models, struct load_curve *curve,
+                         struct text *errors) {
+    if (!range->has_fits || range->lower.outcome == CAPACITY_NONE) {
+        return curve_measure(range->scenario, models, &range->lower, curve, errors);
+    }
+    struct capacity middle = range->lower;
+    middle.load.value =
+        2 / (1 / range->lower.load.value + 1 / range->high); /* its costs are about the mean of both fits */
+    middle.brief = middle.brief != NULL ? with_machine_of(middle.brief, range->scenario) : NULL;
+    const bool is_good = curve_measure(range->scenario, models, &middle, curve, errors);
+    curve->low = range->lower.load.value;
+    curve->high = range->is_open ? (double)INFINITY : range->high;
+    scenario_free(middle.brief);
     return is_good;
 }

@@ -3,7 +3,7 @@
 #define SIM_STUDY_CAPACITY_CURVE_H
 
 #include "sim/account/service/setting.h"
-#include "sim/ext/capacity/study/capacity.h"
+#include "sim/ext/capacity/study/ranges.h"
 
 enum { CURVE_MOST_POINTS = 12 };
 
@@ -20,6 +20,7 @@ struct load_curve {
     bool counts_clients, has_regions;
     enum capacity_outcome outcome;
     double capacity;
+    double low, high; /* of a range over two fits, which `capacity` is only the middle of; 0: there is none */
     double most_median_s, most_p99_s, most_failed; /* what the scenario's expectations allow; 0: they do not say */
     struct curve_point points[CURVE_MOST_POINTS];  /* ascending */
     uint32_t count;
@@ -29,5 +30,8 @@ struct load_curve {
  * `errors`, if a signal has stopped it or the scenario is not valid at some load. */
 bool curve_measure(const struct scenario *scenario, const struct model_list *models, const struct capacity *capacity,
                    struct load_curve *curve, struct text *errors);
+/* Likewise, for the design as it is written. */
+bool curve_measure_range(const struct capacity_range *range, const struct model_list *models, struct load_curve *curve,
+                         struct text *errors);
 
 #endif
