@@ -54,6 +54,22 @@ uint32_t flexible_electing_quorum(const struct system_config *system) {
     return phase1 > 0 || phase2 == 0 ? phase1 : system->nodes + 1 - phase2;
 }
 
+sim_time least_election_timeout(const struct system_config *system) {
+    const struct traits traits = {.model = system->model, .params = system->params};
+    const struct model_trait *trait = traits_next(&traits, TRAIT_ELECTION_TIMEOUT, NULL);
+    return trait != NULL ? traits_integer(system, trait->parameter) : 0;
+}
+
+double slow_disk_factor(const struct scenario *scenario) {
+    double factor = 1;
+    for (const struct fault_config *it = scenario->faults; it < scenario->faults + scenario->fault_count; it++) {
+        if (it->kind == FAULT_SLOW_DISK && it->times > factor) {
+            factor = it->times;
+        }
+    }
+    return factor;
+}
+
 bool reads_under_lease(const struct system_config *system) {
     return traits_have(&(struct traits){.model = system->model, .params = system->params}, TRAIT_READS_BY_LEASE);
 }

@@ -10,6 +10,7 @@ sources = [
   'findings/missing.c',
   'findings/of_data.c',
   'findings/of_design.c',
+  'findings/of_disks.c',
   'findings/of_feeds.c',
   'findings/of_limits.c',
   'findings/of_machine.c',

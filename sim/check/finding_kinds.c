@@ -378,6 +378,11 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
                            .meaning = "The system has no leader for at least a tenth of the run, and requests fail.",
                            .advice = "Check whether enough nodes can reach each other to elect one, and whether the "
                                      "election timeout exceeds their round trips."},
+    [FINDING_SLOW_SYNCS] = {.name = "slow-syncs",
+                            .level = FINDING_NOTE,
+                            .meaning = "Slow disks cause elections. Spacelike has repeated the run with syncs that "
+                                       "take no time, and the leader changed much less often.",
+                            .advice = "Use faster disks, or an election timeout that outlasts the slowest sync."},
     [FINDING_FAR_LEADER] = {.name = "far-leader",
                             .level = FINDING_NOTE,
                             .meaning = "For part of the run, the leader is much farther from the clients and from a "

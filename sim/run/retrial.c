@@ -86,3 +86,11 @@ double retrial_failed_share(const struct run *run, const struct window *window) 
     double nines;
     return window != NULL && measures_value(run->measures, "nines", window, &nines) ? pow(10, -nines) : 0;
 }
+
+uint32_t retrial_leader_changes(const struct run *run, uint32_t system) {
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < measures_leadership_count(run->measures); i++) {
+        count += cluster_system_of(run->cluster, measures_leadership(run->measures, i)->leader) == system;
+    }
+    return count > 0 ? count - 1 : 0;
+}

@@ -41,5 +41,6 @@ enum blame retrial_blame(struct retrials *retrials, const struct scenario *witho
 
 /* The share of the operations in a window that failed; also for a lean run. */
 double retrial_failed_share(const struct run *run, const struct window *window);
+uint32_t retrial_leader_changes(const struct run *run, uint32_t system); /* the elections after its first one */
 
 #endif

@@ -30,6 +30,8 @@ void detect_machine(const struct inquiry *inquiry, struct findings *findings);  
 void detect_scenario(const struct inquiry *inquiry,
                      struct findings *findings); /* what its author may have overlooked */
 
+struct phrase slow_sync_words(const struct run *run, uint32_t system); /* "": its disks cause no elections */
+
 /* Gives the findings the levels that the scenario's version, "allow" and "deny" ask for. True: one is a failure now. */
 bool levels_apply(const struct run *run, struct findings *findings);
 

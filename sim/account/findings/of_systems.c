@@ -297,6 +297,7 @@ void detect_systems(const struct inquiry *inquiry, struct findings *findings) {
         const char *name = run->scenario->systems[i].name;
         findings_add_detail(findings, FINDING_RETRY_STORM, name, retry_storm_words(run, i));
         findings_add_detail(findings, FINDING_NO_LEADER, name, missing_leader_words(run, i));
+        findings_add_detail(findings, FINDING_SLOW_SYNCS, name, slow_sync_words(run, i));
         findings_add_detail(findings, FINDING_FAR_LEADER, name, far_leader_words(run, i));
     }
     add_unused_systems(run, findings);

@@ -66,6 +66,7 @@ static void print_heading(FILE *to) {
 static bool says_what_to_change(enum finding_kind kind) {
     switch (kind) {
     case FINDING_FULL:
+    case FINDING_SLOW_SYNCS:
     case FINDING_LATE_FAULT:
     case FINDING_FEW_REQUESTS:
     case FINDING_SHORT_TIMEOUT:
