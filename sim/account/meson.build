@@ -28,6 +28,7 @@ sources = [
   'service/cells.c',
   'service/counting.c',
   'service/faults.c',
+  'service/limits.c',
   'service/normal.c',
   'service/pairs.c',
   'service/periods.c',

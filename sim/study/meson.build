@@ -9,7 +9,6 @@ study_sources = [
   'choice/differences.c',
   'choice/fan_out_rows.c',
   'choice/home_candidates.c',
-  'choice/limits.c',
   'choice/placements.c',
   'choice/problem.c',
   'choice/region_edit.c',

@@ -1,6 +1,7 @@
 #include "sim/account/findings/curable.h"
 
 #include "sim/account/feed_facts.h"
+#include "sim/account/service/limits.h"
 #include "sim/account/service/setting.h"
 #include "sim/load/workload_kind.h"
 #include "sim/run/claimed.h"
@@ -96,7 +97,17 @@ const struct check *curable_broken_rule(const struct scenario *scenario, const s
     return NULL;
 }
 
+bool curable_is_beyond_any_design(const struct scenario *scenario, const struct run_finding *finding) {
+    const struct fault_periods periods = periods_find(scenario);
+    const bool is_of_side = finding->kind == FINDING_REGION_DOWN || finding->kind == FINDING_WRITES_DOWN ||
+                            finding->kind == FINDING_READS_DOWN;
+    return is_of_side && finding->period <= periods.count &&
+           limits_divides_clients(scenario, &periods, finding->period - 1) &&
+           curable_is_guaranteed(scenario, check_find("linearizable"));
+}
+
 bool curable_by_settings(const struct scenario *scenario, const struct findings *findings) {
-    return curable_find(findings, NULL) != NULL && curable_scenario(scenario) &&
-           curable_broken_rule(scenario, findings) == NULL;
+    const struct run_finding *worst = curable_find(findings, NULL);
+    return worst != NULL && curable_scenario(scenario) && curable_broken_rule(scenario, findings) == NULL &&
+           !curable_is_beyond_any_design(scenario, worst);
 }

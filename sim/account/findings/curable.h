@@ -21,6 +21,9 @@ bool curable_refutes(const struct run_finding *finding, const struct check *chec
 /* A check that is violated although it is guaranteed, or beside a planted bug. No setting is the cause. NULL: none. */
 const struct check *curable_broken_rule(const struct scenario *scenario, const struct findings *findings);
 
+/* Whether a partition causes the finding, so that only a design which is not linearizable could avoid it (CAP). */
+bool curable_is_beyond_any_design(const struct scenario *scenario, const struct run_finding *finding);
+
 /* Whether to suggest `why --settings` after a run with these findings. */
 bool curable_by_settings(const struct scenario *scenario, const struct findings *findings);
 

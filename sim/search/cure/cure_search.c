@@ -4,7 +4,6 @@
 #include "sim/base/memory.h"
 #include "sim/host/stop.h"
 #include "sim/search/cure/cure_runs.h"
-#include "sim/study/choice/limits.h"
 
 #include <assert.h>
 #include <math.h>
@@ -259,16 +258,6 @@ static void add_false_cures(struct cure_search *search, bool are_written) {
 
 /* ---- The search ---- */
 
-/* Gilbert and Lynch, 2002. */
-static bool is_beyond_any_design(const struct cure_goal *goal) {
-    const struct fault_periods periods = periods_find(goal->scenario);
-    const struct run_finding *finding = &goal->finding;
-    const bool is_of_side = finding->kind == FINDING_REGION_DOWN || finding->kind == FINDING_WRITES_DOWN;
-    return is_of_side && finding->period <= periods.count &&
-           limits_divides_clients(goal->scenario, &periods, finding->period - 1) &&
-           curable_is_guaranteed(goal->scenario, check_find("linearizable"));
-}
-
 static enum cure_obstacle find_goal(struct cure_search *search) {
     struct cure_goal *goal = &search->goal;
     struct cure_run *own = memory_new(1, sizeof *own);
@@ -294,7 +283,7 @@ static enum cure_obstacle find_goal(struct cure_search *search) {
     if (!is_common) {
         return CURE_TOO_RARE;
     }
-    return is_beyond_any_design(goal) ? CURE_PARTITION : CURE_NO_OBSTACLE;
+    return curable_is_beyond_any_design(goal->scenario, finding) ? CURE_PARTITION : CURE_NO_OBSTACLE;
 }
 
 void cure_search_run(struct cure_search *search, const struct scenario *scenario) {

@@ -4,9 +4,9 @@
 #ifndef SIM_STUDY_CHOICE_CHOICE_H
 #define SIM_STUDY_CHOICE_CHOICE_H
 
+#include "sim/account/service/limits.h"
 #include "sim/scenario/designs.h"
 #include "sim/study/choice/figures.h"
-#include "sim/study/choice/limits.h"
 
 enum { CHOICE_MOST_PLACES = 32 }; /* regions with nodes; nodes in further ones are not shown */
 

@@ -1,4 +1,4 @@
-#include "sim/study/choice/limits.h"
+#include "sim/account/service/limits.h"
 
 #include "sim/account/service/setting.h"
 #include "sim/base/memory.h"

@@ -3,8 +3,8 @@
  * If a write in one region and a read in another together take less than a message between them, the read can miss the
  * write (Lipton and Sandberg, 1988; Attiya and Welch, 1994). And if a partition divides the clients, not all of them
  * can be served with fresh values (Gilbert and Lynch, 2002). */
-#ifndef SIM_STUDY_CHOICE_LIMITS_H
-#define SIM_STUDY_CHOICE_LIMITS_H
+#ifndef SIM_ACCOUNT_SERVICE_LIMITS_H
+#define SIM_ACCOUNT_SERVICE_LIMITS_H
 
 #include "sim/account/service/periods.h"
 
