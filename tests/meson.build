@@ -461,9 +461,13 @@ foreach name, cases : {
   'raft': ['raft-lan-timeouts', 'raft-small-pipeline', 'raft-two-regions'],
   'paxos': ['paxos-far-leader', 'paxos-lease-drift', 'paxos-flexible-quorum'],
   'feed': ['feed-pull-heavy-readers', 'feed-push-celebrities', 'feed-central-queue'],
+  'usual': ['quorum-clock-jump', 'leader-split-brain', 'raft-far-reads', 'feed-late-posts'],
+  'products': ['cassandra-one', 'consul-two-down', 'etcd-one-zone', 'etcd-stalls', 'etcd-slow-disk', 'postgres-one-standby'],
 }
   test('command-hunt-cures-' + name, find_program('command/hunt/cures'), args: [spacelike, cases], protocol: 'tap', suite: 'full')
 endforeach
+test('command-hunt-cures-machines', find_program('command/hunt/cures'), args: [spacelike, 'raft-two-sites', 'raft-slow-port'],
+  protocol: 'tap', suite: 'strict')
 test('command-test-ordinary_changes', find_program('command/test/ordinary_changes'), args: spacelike, protocol: 'tap', suite: 'full')
 test('measure-pages-200', find_program('measure/pages'), args: [spacelike, '200'], protocol: 'tap', suite: 'strict')
 behaviours = executable('check_behaviours', dependencies: checks, link_args: quick_link,

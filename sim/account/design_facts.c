@@ -70,6 +70,10 @@ double slow_disk_factor(const struct scenario *scenario) {
     return factor;
 }
 
+bool needs_known_rates(const struct system_config *system) {
+    return traits_apply(&(struct traits){.model = system->model, .params = system->params}, "fanout=rates");
+}
+
 bool reads_under_lease(const struct system_config *system) {
     return traits_have(&(struct traits){.model = system->model, .params = system->params}, TRAIT_READS_BY_LEASE);
 }

@@ -86,6 +86,7 @@ command_sources = [
   'hunt/why_cure.c',
   'hunt/why_cures.c',
   'hunt/why_price.c',
+  'hunt/why_report.c',
   'hunt/why_settings.c',
   'report/branch_show.c',
   'report/report.c',

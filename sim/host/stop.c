@@ -16,7 +16,8 @@ static const int signals[SIGNAL_COUNT] = {SIGTERM, SIGINT, SIGHUP};
 static struct sigaction before[SIGNAL_COUNT];
 static volatile sig_atomic_t came;
 static bool has_happened;
-static int watchers; /* calls of stop_watch that have not ended */
+static double ends_at; /* wall clock, s; 0: there is no time limit */
+static int watchers;   /* calls of stop_watch that have not ended */
 
 static const char *volatile last_words; /* NULL: the process goes on after a signal */
 static volatile pid_t speaker;          /* of the last words; its children may get the same signal */
@@ -93,11 +94,20 @@ void stop_watch_abruptly(const char *words) {
     stop_watch();
 }
 
+void stop_after(double seconds) {
+    ends_at = seconds > 0 ? wall_seconds() + seconds : 0;
+}
+
 int stop_signal(void) {
-    return came;
+    const int number = came;
+    if (number == 0 && ends_at > 0 && wall_seconds() >= ends_at) {
+        return STOP_BY_TIME;
+    }
+    return number;
 }
 
 void stop_in_worker(void) {
+    ends_at = 0; /* its parent ends it */
     /* If its parent is ended at once, a worker has nobody to work for, and must remove its own folders. */
     struct sigaction orphaned = {.sa_handler = end_by};
     sigfillset(&orphaned.sa_mask);

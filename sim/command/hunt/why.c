@@ -299,7 +299,7 @@ static enum exit_status run_why(const struct invocation *line) {
 
 static const struct option_row rows[] = {
     {.name = "--settings",
-     .excludes = "--futures --for --png --svg",
+     .excludes = "--futures --png --svg",
      .help = "find changes of settings that cure the worst finding, and their price"},
     {.name = "--finding",
      .type = OPTION_TEXT,
@@ -319,7 +319,7 @@ static const struct option_row rows[] = {
      .usual = "24",
      .help = "branches from each moment: more of them reveal smaller differences"},
     {ROW_FOR, .least = 1, .otherwise = "none",
-     .help = "time limit; the search then tries fewer branches, and gives its best answer"},
+     .help = "time limit; the search then tries less, and gives its best answer"},
     {ROW_JOBS},
     {ROW_JSON},
     {ROW_FILE("--png", PATH_RESULT), .help = "also draw a picture"},

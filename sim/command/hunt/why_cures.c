@@ -4,10 +4,10 @@
 #include "sim/base/memory.h"
 #include "sim/command/base/outputs.h"
 #include "sim/command/base/progress.h"
-#include "sim/command/base/stopped.h"
 #include "sim/command/hunt/failing.h"
 #include "sim/command/hunt/why_cure.h"
 #include "sim/command/hunt/why_price.h"
+#include "sim/command/hunt/why_report.h"
 #include "sim/command/hunt/why_settings.h"
 #include "sim/command/report/report.h"
 #include "sim/command/report/report_findings.h"
@@ -27,6 +27,7 @@ struct answer {
     struct setting_search calls; /* only for --json: what each timeout and retry setting changes */
     struct text saved;           /* the path of --out; empty: nothing was saved */
     bool fails;
+    bool is_partial; /* a signal or --for has ended the work */
 };
 
 /* ---- Words ---- */
@@ -44,13 +45,16 @@ static struct phrase explain_lack(const struct cure_search *search) {
             "The model guarantees %s with these settings. So the cause is a bug in the model, not a setting",
             search->broken_rule);
     }
+    if (search->obstacle == CURE_PARTITION) {
+        return phrase_of("No design serves both sides of a partition and stays linearizable");
+    }
+    if (search->is_stopped) {
+        return phrase_of(WHY_STOPPED);
+    }
     if (search->obstacle == CURE_TOO_RARE) {
         return phrase_of("Only %u of %u seeds have this finding, so a change could pass by luck. Make it more common "
                          "with a longer run, or with more faults",
                          search->failing_seeds, search->seeds);
-    }
-    if (search->obstacle == CURE_PARTITION) {
-        return phrase_of("No design serves both sides of a partition and stays linearizable");
     }
     if (system_is_feed(target) && finding_kinds[goal->finding.kind].denies_service) {
         return phrase_of("None of the small changes that were tried cures it. A feed that serves each region by itself "
@@ -72,7 +76,7 @@ static struct phrase describe_tests(const struct cure_search *search, const stru
     }
     struct phrase words = phrase_of("It held in %u seeds", search->test_seeds);
     if (offer->aims > 0) {
-        words = phrase_of("%s, with the faults aimed at other nodes", words.text);
+        words = phrase_of("%s, with the faults aimed elsewhere", words.text);
     }
     if (offer->has_margin) {
         words = phrase_of("%s, with half of each changed time", words.text);
@@ -82,6 +86,11 @@ static struct phrase describe_tests(const struct cure_search *search, const stru
                           offer->hunted_runs);
     }
     return words;
+}
+
+static struct phrase describe_patience(const struct patience *patience) {
+    return phrase_of("requests wait out stalls of %s, and it notices a failed leader only after %s",
+                     phrase_time(patience->stall).text, phrase_time(patience->timeout).text);
 }
 
 /* "spacelike run shop.json --seed 1 --set ...", with the user's settings and those of the change. */
@@ -94,19 +103,7 @@ static void add_run_command(const struct scenario *scenario, const struct change
 
 /* ---- For people ---- */
 
-static void print_sentence(const char *words, size_t indent) {
-    struct text sentence = {0};
-    text_add(&sentence, "%s.", words);
-    printf("%*s", (int)indent, "");
-    report_wrapped(stdout, sentence.bytes, indent, indent);
-    text_free(&sentence);
-}
-
-static void print_heading(const char *words) {
-    report_heading(&(struct report_style){.colour = wants_colour(stdout)}, stdout, words);
-}
-
-static void print_table(const struct prices *prices, const struct node_down *down) {
+static void print_table(const struct prices *prices) {
     printf("\n");
     report_simulated(prices->choice, true, stdout);
     for (uint32_t period = 0; period < prices->choice->period_count && report_has_service(prices->choice); period++) {
@@ -115,32 +112,37 @@ static void print_table(const struct prices *prices, const struct node_down *dow
     if (report_has_service(prices->choice) && choice_has_noise(prices->choice)) {
         printf("  ~ varies much between seeds\n");
     }
-    if (down->period == 0) {
+    if (!prices->has_node_down) {
         printf("  No node was crashed after the run, because its faults or its load do not leave time for that.\n");
     }
 }
 
 static void print_offers(const struct answer *answer) {
     const struct cure_search *search = &answer->search;
-    print_heading(cure_search_has_cure(search) ? "Cures" : "Trades");
+    why_report_heading(cure_search_has_cure(search) ? "Cures" : "Trades");
     for (uint32_t i = 0; i < search->offer_count; i++) {
         const struct change *change = &search->offers[i]->change;
-        const struct remarks remarks = prices_remarks(&answer->prices, search, i);
-        printf("  %u %s", i + 2, change->words);
+        const struct remarks price = prices_remarks(&answer->prices, search, i);
+        struct remarks remarks = {.items = {describe_tests(search, search->offers[i])}, .count = 1};
+        struct phrase name = phrase_of("%u %s", i + 2, change->words);
         if (change->products[0] != '\0') {
-            printf(" (in the product: %s)", change->products);
+            name = phrase_of("%s (in the product: %s)", name.text, change->products);
         }
-        printf("\n");
-        print_sentence(describe_tests(search, search->offers[i]).text, 4);
-        for (uint32_t k = 0; k < remarks.count; k++) {
-            print_sentence(remarks.items[k].text, 4);
+        for (uint32_t k = 0; k < price.count; k++) {
+            why_add_remark(&remarks, price.items[k]);
         }
+        why_report_offer(name.text, &remarks, change->sets, change->set_count);
     }
+}
+
+static void print_aside(const char *heading, const struct change *change, struct phrase words) {
+    why_report_heading(heading);
+    why_report_offer(change->words, &(struct remarks){.items = {words}, .count = 1}, change->sets, change->set_count);
 }
 
 static void print_false_cures(const struct cure_search *search) {
     if (search->false_count > 0) {
-        print_heading("Not a cure");
+        why_report_heading("Not a cure");
     }
     for (uint32_t i = 0; i < search->false_count; i++) {
         const struct tried_change *it = search->false_cures[i];
@@ -155,14 +157,6 @@ static void print_false_cures(const struct cure_search *search) {
 static void print_commands(const struct answer *answer) {
     const struct cure_search *search = &answer->search;
     struct text next = {0};
-    for (uint32_t i = 0; i < search->offer_count; i++) {
-        struct text options = {0};
-        for (uint32_t k = 0; k < search->offers[i]->change.set_count; k++) {
-            summary_add_option(&options, "--set", search->offers[i]->change.sets[k]);
-        }
-        printf("  %u%s\n", i + 2, options.bytes);
-        text_free(&options);
-    }
     if (answer->saved.length > 0) {
         text_add(&next, "spacelike compare ");
         shell_word(&next, answer->saved.bytes);
@@ -182,6 +176,9 @@ static void print_last_line(const struct answer *answer) {
     const struct cure_search *search = &answer->search;
     const uint32_t cures = cure_search_has_cure(search) ? search->offer_count : 0;
     struct phrase rest = cures == 0 ? phrase_of(" · no cure") : phrase_of(" · %u cure%s", cures, cures == 1 ? "" : "s");
+    if (search->is_stopped) {
+        rest = phrase_of("%s so far", rest.text);
+    }
     if (search->untried > 0) {
         rest = phrase_of("%s · %u of %u changes tried", rest.text, search->tried, search->tried + search->untried);
     } else if (search->tried > 0) {
@@ -191,32 +188,50 @@ static void print_last_line(const struct answer *answer) {
                      findings_count_warnings(&search->goal.account.findings), rest.text, stdout);
 }
 
+static bool needs_no_search(const struct cure_search *search) {
+    return search->obstacle == CURE_PARTITION || search->obstacle == CURE_BROKEN_RULE;
+}
+
+/* What the first run shows. The reader gets it before the search begins. */
+static void print_goal(const struct cure_search *search) {
+    struct text finding = {0};
+    finding_add_line(&search->goal.finding, 1, &finding);
+    progress_clear();
+    why_report_goal(search->goal.scenario, finding.bytes);
+    if (needs_no_search(search)) {
+        why_report_no_cure(explain_lack(search).text);
+    }
+    fflush(stdout);
+    text_free(&finding);
+}
+
 static void print_answer(const struct answer *answer, const struct invocation *line) {
     const struct cure_search *search = &answer->search;
     const struct scenario *scenario = search->goal.scenario;
-    const struct phrase lack = explain_lack(search);
     if (search->obstacle == CURE_NO_FINDING) {
-        printf("%s with seed %" PRIu64 " does not fail, so there is nothing to explain\n", scenario->path,
-               scenario->seed);
+        why_report_no_goal(scenario);
         report_guess_search(scenario, &answer->guesses, line);
         return;
     }
-    struct text finding = {0};
-    text_add(&finding, "To cure: ");
-    finding_add_line(&search->goal.finding, 1, &finding);
-    finding.bytes[strcspn(finding.bytes, "\n")] = '\0';
-    printf("%s · seed %" PRIu64 "\n", scenario->title, scenario->seed);
-    report_wrapped(stdout, finding.bytes, 0, 2);
-    text_free(&finding);
-    if (lack.text[0] != '\0') {
-        printf("\n");
-        print_sentence(phrase_of("No cure. %s", lack.text).text, 0);
+    if (!cure_search_has_cure(search) && !needs_no_search(search)) {
+        why_report_no_cure(explain_lack(search).text);
     }
     if (search->offer_count > 0) {
-        print_table(&answer->prices, &search->node_down);
         print_offers(answer);
     }
+    if (search->patience.change.set_count > 0) {
+        print_aside("The other way", &search->patience.change,
+                    phrase_of("In %u seeds, the leader stayed and no request failed. But %s", search->patience.seeds,
+                              describe_patience(&search->patience).text));
+    }
+    if (search->untested != NULL) {
+        print_aside("Not confirmed", &search->untested->change,
+                    phrase_of("It helps with this seed, but its tests have not ended"));
+    }
     print_false_cures(search);
+    if (answer->prices.is_whole) {
+        print_table(&answer->prices);
+    }
     report_guess_search(scenario, &answer->guesses, line);
     printf("\n");
     print_commands(answer);
@@ -252,6 +267,19 @@ static void put_offers(const struct answer *answer, const char *key, uint32_t co
     json_end(json);
 }
 
+/* `change` may be NULL. */
+static void put_aside(const char *key, const struct change *change, const char *but, struct json_writer *json) {
+    if (change == NULL || change->set_count == 0) {
+        json_put_null(json, key);
+        return;
+    }
+    json_begin_object(json, key);
+    json_put_string(json, "change", change->words);
+    json_put_strings(json, "set", change->sets, change->set_count);
+    json_put_string(json, "but", but);
+    json_end(json);
+}
+
 /* The members that the search of calls has too. */
 static void put_shared_members(const struct answer *answer, struct json_writer *json) {
     const struct cure_search *search = &answer->search;
@@ -261,6 +289,7 @@ static void put_shared_members(const struct answer *answer, struct json_writer *
     json_put_seed(json, "seed", search->goal.scenario->seed);
     json_put_count(json, "failing_seeds", fails ? search->first_failing_seeds : 0);
     json_put_string(json, "failure", fails ? finding_words(&search->goal.account.findings.items[0]).text : NULL);
+    json_put_bool(json, "stopped", answer->is_partial);
     why_settings_put_changes(&answer->calls, json);
     if (cure_search_has_cure(search)) {
         const struct change *change = &search->offers[0]->change;
@@ -296,10 +325,13 @@ static void print_json(const struct answer *answer) {
         json_end(&json);
     }
     json_end(&json);
+    put_aside("other_way", &search->patience.change, describe_patience(&search->patience).text, &json);
+    put_aside("unconfirmed", search->untested != NULL ? &search->untested->change : NULL, "its tests have not ended",
+              &json);
     json_put_count(&json, "tried", search->tried);
     json_put_count(&json, "untried", search->untried);
     json_put_count(&json, "runs", search->runs);
-    if (search->offer_count > 0) {
+    if (answer->prices.is_whole) {
         choice_json(answer->prices.choice, &json);
     }
     json_end(&json);
@@ -345,7 +377,10 @@ static bool save_comparison(struct answer *answer, const struct invocation *line
 
 static enum exit_status show(struct answer *answer, const struct invocation *line) {
     const struct cure_search *search = &answer->search;
-    if (search->obstacle == CURE_LACKS_A_RESULT || answer->calls.is_incomplete) {
+    if (search->obstacle == CURE_LACKS_A_RESULT && answer->is_partial) {
+        return EXIT_INCONCLUSIVE;
+    }
+    if (search->obstacle == CURE_LACKS_A_RESULT || (answer->calls.is_incomplete && !answer->is_partial)) {
         fprintf(stderr, "spacelike why: no result, because the run crashed or had too little memory\n");
         return EXIT_OWN_FAULT;
     }
@@ -384,10 +419,14 @@ enum exit_status why_cures(const struct scenario *scenario, const struct invocat
     search->finding_name = option_text(line, "--finding");
     search->jobs = options_jobs(line);
     search->progress = show_progress;
-    stop_watch();
-    cure_search_run(search, scenario);
+    why_stop_watch(line);
+    cure_search_begin(search, scenario);
+    if (cure_search_has_goal(search) && !option_given(line, "--json")) {
+        print_goal(search);
+    }
+    cure_search_run(search);
     answer->fails = findings_count(&search->goal.account.findings, FINDING_FAILURE) > 0;
-    if (search->offer_count > 0 && stop_signal() == 0) {
+    if (search->offer_count > 0) {
         progress_print("comparing the %s", cure_search_has_cure(search) ? "cures" : "trades");
         answer->prices = prices_find(search);
     }
@@ -395,21 +434,17 @@ enum exit_status why_cures(const struct scenario *scenario, const struct invocat
         answer->calls = search_calls(scenario, search->jobs);
     }
     answer->guesses = guess_search_run(scenario, &(struct guess_judge){failing_judge, &answer->fails, false});
-    const int stopped = stop_end();
+    const struct why_stop stop = why_stop_end();
+    answer->is_partial = stop.signal != 0 || stop.is_late;
     progress_clear();
-    enum exit_status status = EXIT_INCONCLUSIVE;
-    if (stopped != 0) {
-        stopped_tell("stopped after %u changes", search->tried);
-        stopped_begin_again(NULL, "%s", "");
-    } else {
-        status = show(answer, line);
-    }
+    const enum exit_status status = show(answer, line);
+    why_report_stop(stop, line, phrase_of("after %u change%s", search->tried, search->tried == 1 ? "" : "s").text);
     guess_search_free(&answer->guesses);
     setting_search_free(&answer->calls);
     prices_free(&answer->prices);
     cure_search_free(search);
     text_free(&answer->saved);
     free(answer);
-    stop_as(stopped);
+    stop_as(stop.signal);
     return status;
 }

@@ -2,9 +2,11 @@
 
 #include "sim/account/design_facts.h"
 #include "sim/base/memory.h"
+#include "sim/command/hunt/why_report.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
 #include "sim/scenario/derive.h"
+#include "sim/scenario/model_traits.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -39,23 +41,30 @@ static bool take_design(void *context, const struct worker_result *result) {
     return stop_signal() == 0;
 }
 
-struct prices prices_find(const struct cure_search *search) {
+/* All designs lose their node at the same time, and for as long. */
+struct prices prices_find(struct cure_search *search) {
     const struct scenario *scenario = search->goal.scenario;
     struct prices prices = {.count = 1 + search->offer_count, .choice = choice_new(PRICE_SEEDS)};
-    const struct node_down *down = &search->node_down;
+    const uint32_t period = node_down_after(&search->arena, scenario, search->worst_node.name).period;
+    prices.has_node_down = period != 0;
     for (uint32_t i = 0; i < prices.count; i++) {
-        prices.designs[i] = cure_search_apply(search, i > 0 ? &search->offers[i - 1]->change : NULL, down->sets,
-                                              down->period != 0 ? NODE_DOWN_SETS : 0);
+        const struct change *change = i > 0 ? &search->offers[i - 1]->change : NULL;
+        const struct worst_node *worst = i > 0 ? &search->offers[i - 1]->worst_node : &search->worst_node;
+        const struct node_down down = node_down_after(&search->arena, scenario, worst->name);
+        prices.designs[i] = cure_search_apply(search, change, down.sets, prices.has_node_down ? NODE_DOWN_SETS : 0);
         assert(prices.designs[i] != NULL);
-        choice_add_row(prices.choice, i > 0 ? search->offers[i - 1]->change.words : "as it is", prices.designs[i]);
+        choice_add_row(prices.choice, change != NULL ? change->words : "as it is", prices.designs[i]);
     }
-    if (down->period != 0) {
-        struct period_words *words = &prices.choice->periods[down->period];
-        words->during = words->span = phrase_of("while one node is down");
+    if (prices.has_node_down) {
+        struct period_words *words = &prices.choice->periods[period];
+        words->during = words->span = phrase_of("while the worst node is down");
     }
     struct pricing pricing = {&prices, scenario->seed};
     workers_run((uint64_t)prices.count * PRICE_SEEDS, search->jobs, run_design, take_design, &pricing);
-    choice_pool(prices.choice, UINT64_MAX);
+    prices.is_whole = stop_signal() == 0;
+    if (prices.is_whole) {
+        choice_pool(prices.choice, UINT64_MAX);
+    }
     return prices;
 }
 
@@ -66,17 +75,11 @@ void prices_free(struct prices *prices) {
 
 /* ---- Remarks ---- */
 
-static void add_remark(struct remarks *remarks, struct phrase remark) {
-    if (remarks->count < MOST_REMARKS) {
-        remarks->items[remarks->count++] = remark;
-    }
-}
-
 static void add_finding(struct remarks *remarks, struct phrase start, const struct run_finding *finding,
                         uint64_t runs) {
     struct text words = {0};
     finding_add_sentence(finding, runs, &words);
-    add_remark(remarks, phrase_of("%s%s", start.text, words.bytes));
+    why_add_remark(remarks, phrase_of("%s%s", start.text, words.bytes));
     text_free(&words);
 }
 
@@ -96,30 +99,84 @@ static void add_warnings(struct remarks *remarks, const struct findings *before,
     }
 }
 
-static void add_fragility(struct remarks *remarks, const struct findings *findings, uint32_t period) {
-    for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
-        if (it->period == period && finding_kinds[it->kind].denies_service) {
-            add_finding(remarks, phrase_of("With one node down, "), it, findings->runs);
-            return;
+static void add_fragility(struct remarks *remarks, const struct choice_setting *setting,
+                          const struct worst_node *worst) {
+    const uint32_t reads = worst->unserved[ACCESS_READ], writes = worst->unserved[ACCESS_WRITE];
+    const char *noun = setting->nouns[reads != 0 ? ACCESS_READ : ACCESS_WRITE].text;
+    if (reads != 0 || writes != 0) {
+        why_add_remark(remarks, phrase_of("With one node down, %ss%s keep failing; the worst node is %s",
+                                          reads != 0 && writes != 0 ? "request" : noun,
+                                          choice_in_places(setting, reads | writes).text, worst->name));
+    }
+}
+
+/* Names the region in which the median grows most. */
+static void add_latency(struct remarks *remarks, const struct cure_goal *goal, const struct tried_change *offer,
+                        int access) {
+    const struct period_cells *normal = &goal->account.cells.periods[NORMAL_PERIOD];
+    struct phrase words = {""};
+    double most_s = 0;
+    for (uint32_t region = 0; region < goal->setting.region_count; region++) {
+        const double before_s = normal->cells[region][access].median_s, after_s = offer->medians_s[region][access];
+        if (after_s > CLEARLY_SLOWER * before_s && after_s - before_s > most_s) {
+            most_s = after_s - before_s;
+            words = phrase_of("A %s%s takes about %s instead of %s", goal->setting.nouns[access].text,
+                              choice_in_places(&goal->setting, 1u << region).text, phrase_seconds(after_s).text,
+                              phrase_seconds(before_s).text);
         }
+    }
+    if (most_s > 0) {
+        why_add_remark(remarks, words);
+    }
+}
+
+/* Whose clocks order the writes; "": no clock does. */
+static const char *find_clock_owners(const struct system_config *system) {
+    const struct traits traits = {.model = system->model, .params = system->params};
+    if (!orders_by_clocks(system) || traits_apply(&traits, "versions=siblings")) {
+        return "";
+    }
+    return traits_have(&traits, TRAIT_TIMESTAMPS) ? "clients" : "nodes";
+}
+
+/* What the change relies on, and no run of this scenario puts to the test. A guarantee also names the clocks that the
+ * system has trusted before. */
+static void add_catches(struct remarks *remarks, const struct system_config *before, const struct system_config *after,
+                        const char *guarantees) {
+    const char *owners = find_clock_owners(after);
+    const sim_time old_timeout = least_election_timeout(before), timeout = least_election_timeout(after);
+    if (reads_under_lease(after) && (strstr(guarantees, "linearizable") != NULL || !reads_under_lease(before))) {
+        why_add_remark(remarks,
+                       phrase_of("It trusts the clocks of the nodes: if one drifts too much, reads can be stale"));
+    }
+    if (owners[0] != '\0' && (guarantees[0] != '\0' || !text_is_same(owners, find_clock_owners(before)))) {
+        why_add_remark(remarks,
+                       phrase_of("It trusts the clocks of the %s: if one is wrong, writes can be lost", owners));
+    }
+    if (needs_known_rates(after) && !needs_known_rates(before)) {
+        why_add_remark(remarks,
+                       phrase_of("It must know in advance how often each user loads and posts. The model takes the "
+                                 "exact rates from the workload; a real system has to estimate them"));
+    }
+    if (timeout > 0 && timeout < old_timeout) {
+        why_add_remark(remarks, phrase_of("A stall of %s can now cause an election; before, that took %s",
+                                          phrase_time(timeout).text, phrase_time(old_timeout).text));
+    }
+    if (old_timeout > 0 && timeout > old_timeout) {
+        why_add_remark(remarks, phrase_of("It notices a failed leader only after %s instead of %s",
+                                          phrase_time(timeout).text, phrase_time(old_timeout).text));
     }
 }
 
 static void add_system_remarks(struct remarks *remarks, const struct system_config *before,
                                const struct system_config *after) {
     if (after->nodes > before->nodes) {
-        add_remark(remarks,
-                   phrase_of("It needs %u nodes of %s instead of %u", after->nodes, after->name, before->nodes));
+        why_add_remark(remarks,
+                       phrase_of("It needs %u nodes of %s instead of %u", after->nodes, after->name, before->nodes));
     }
     if (after->cores > before->cores) {
-        add_remark(remarks,
-                   phrase_of("Each node of %s needs %u cores instead of %u", after->name, after->cores, before->cores));
-    }
-    if (reads_under_lease(after) && !reads_under_lease(before)) {
-        add_remark(remarks, phrase_of("Reads now rely on the clocks of the nodes"));
-    }
-    if (orders_by_clocks(after) && !orders_by_clocks(before)) {
-        add_remark(remarks, phrase_of("The order of writes now relies on clocks"));
+        why_add_remark(remarks, phrase_of("Each node of %s needs %u cores instead of %u", after->name, after->cores,
+                                          before->cores));
     }
 }
 
@@ -127,13 +184,26 @@ struct remarks prices_remarks(const struct prices *prices, const struct cure_sea
     assert(offer < search->offer_count);
     const struct scenario *before = prices->designs[0], *after = prices->designs[1 + offer];
     struct remarks remarks = {.count = 0};
+    const struct tried_change *tried = search->offers[offer], *too_small = cure_search_too_small(search, tried);
+    const struct phrase guarantees = judge_needed_guarantees(&search->goal);
+    if (tried->change.needs != NULL && too_small != NULL) {
+        why_add_remark(&remarks, phrase_of("%s; %s is not enough", tried->change.needs, too_small->change.words));
+    } else if (tried->change.needs != NULL) {
+        why_add_remark(&remarks, phrase_of("%s", tried->change.needs));
+    }
+    if (tried->change.is_foreign) {
+        why_add_remark(&remarks, phrase_of("The model allows this, but check whether the product does"));
+    }
+    for (int access = 0; access < ACCESS_COUNT; access++) {
+        add_latency(&remarks, &search->goal, tried, access);
+    }
     for (uint32_t i = 0; i < before->system_count; i++) {
         add_system_remarks(&remarks, &before->systems[i], &after->systems[i]);
+        add_catches(&remarks, &before->systems[i], &after->systems[i],
+                    i == tried->change.system ? guarantees.text : "");
     }
-    add_warnings(&remarks, &search->goal.account.findings, search->offers[offer]);
-    if (search->offers[offer]->is_fragile) {
-        add_fragility(&remarks, &prices->choice->rows[1 + offer].findings, search->node_down.period);
-    }
+    add_warnings(&remarks, &search->goal.account.findings, tried);
+    add_fragility(&remarks, &search->goal.setting, &tried->worst_node);
     return remarks;
 }
 

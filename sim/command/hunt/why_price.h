@@ -9,13 +9,15 @@ struct prices {
     struct scenario *designs[1 + CURES_MOST]; /* the system as it is, and then the search's offers */
     uint32_t count;
     struct choice *choice;
+    bool has_node_down; /* each design loses its worst node after the scenario's own run */
+    bool is_whole;      /* no request to stop has cut the runs short */
 };
 
 /* Runs the comparison. Free with prices_free. */
-struct prices prices_find(const struct cure_search *search);
+struct prices prices_find(struct cure_search *search);
 void prices_free(struct prices *prices);
 
-/* What the table does not show of an offer: new warnings and assumptions, and added machines. */
+/* The price of an offer: machines, latency, new assumptions and warnings, and what a lost node does. */
 struct remarks prices_remarks(const struct prices *prices, const struct cure_search *search, uint32_t offer);
 
 void prices_write_scenario(const struct prices *prices, struct text *out); /* the comparison, with "designs" */

@@ -1,13 +1,12 @@
 #include "sim/command/hunt/why_settings.h"
 
-#include "sim/command/base/stopped.h"
 #include "sim/command/hunt/why_cure.h"
+#include "sim/command/hunt/why_report.h"
 #include "sim/command/report/report.h"
 #include "sim/command/report/report_guesses.h"
 #include "sim/host/stop.h"
 #include "sim/run/summary.h"
 
-#include <inttypes.h>
 #include <string.h>
 
 /* ---- Commands ---- */
@@ -145,58 +144,89 @@ static void add_cause(const struct setting_search *search, const struct setting 
     }
 }
 
-static void add_cure(const struct setting_search *search, const struct why_cure *found, struct text *out) {
-    const struct cure *cure = &found->cure;
-    uint32_t others = 0;
-    if (cure->set_count == 0) {
-        text_add(out, "No cure: no change that was tried %s.",
-                 found->game_day != NULL ? "survives the whole game day" : "holds with all these seeds");
-        return;
-    }
-    text_add(out, "The cure: %s %s ", setting_kind_name(cure->kind), cure->value);
+static const char *const catches[] = {
+    [SETTING_TIMEOUT] = "A call that gets no reply waits longer",
+    [SETTING_DEADLINE] = "A call that gets no reply waits longer",
+    [SETTING_LIVENESS] = "A node that hangs is restarted later",
+    [SETTING_READINESS] = "A node that has failed gets requests for longer",
+    [SETTING_ATTEMPTS] = "Some calls fail that a further attempt would have saved",
+    [SETTING_HEDGE] = "A slow node delays its calls for longer",
+    [SETTING_BUDGET] = "When many calls fail at once, most of them get no further attempt",
+    [SETTING_CANCEL] = "The called system must be able to drop work that is cancelled"};
+
+static void print_cure(const struct cure *cure, const char *game_day) {
+    struct text name = {0};
+    struct remarks remarks = {.count = 0};
+    text_add(&name, "%s %s for ", setting_kind_name(cure->kind), cure->value);
     if (cure->setting != NULL) {
-        text_add(out, "for calls from ");
-        add_caller(cure->setting, out);
-        text_add(out, " to %s.", cure->setting->called);
+        text_add(&name, "calls from ");
+        add_caller(cure->setting, &name);
+        text_add(&name, " to %s", cure->setting->called);
     } else {
-        text_add(out, "for all calls that retry; a change for one of them is not enough.");
+        text_add(&name, "all calls that retry");
+        why_add_remark(&remarks, phrase_of("A change for one of them is not enough"));
     }
-    if (found->game_day != NULL) {
-        text_add(out, " With it, the system survives the whole game day: %s.", found->game_day);
+    if (game_day != NULL) {
+        why_add_remark(&remarks, phrase_of("It survives the whole game day: %s", game_day));
     }
-    for (uint32_t i = 0; i < search->count; i++) {
-        others += &search->settings[i] != cure->setting && search->settings[i].cure[0] != '\0';
-    }
-    if (others > 0) {
-        text_add(out, others == 1 ? " %u other change is enough, too." : " Each of %u other changes is enough, too.",
-                 others);
+    const bool is_shorter = cure->setting != NULL && cure->setting->best.is_shorter;
+    why_add_remark(&remarks,
+                   phrase_of("%s", is_shorter ? "Shorter stalls now make an attempt fail" : catches[cure->kind]));
+    why_report_offer(name.bytes, &remarks, (const char *const *)cure->sets, cure->set_count);
+    text_free(&name);
+}
+
+/* The table has those beyond the first few. */
+static void print_cures(const struct setting_search *search, const struct why_cure *found) {
+    enum { MOST_SHOWN = 3 };
+    why_report_heading("Cures");
+    print_cure(&found->cure, found->game_day);
+    for (uint32_t i = 0, shown = 1; i < search->count && shown < MOST_SHOWN; i++) {
+        const struct setting *setting = &search->settings[i];
+        if (setting != found->cure.setting && setting->cure[0] != '\0') {
+            struct cure other = cure_of_setting(search, setting);
+            print_cure(&other, found->game_day);
+            cure_free(&other);
+            shown++;
+        }
     }
 }
 
+static const char *explain_lack(const struct setting_search *search, const struct why_cure *found) {
+    if (search->count == 0) {
+        return "No caller has a timeout or retries";
+    }
+    if (setting_search_cause(search) == NULL) {
+        return "No single change to a timeout or retry limit prevents it";
+    }
+    return found->game_day != NULL ? "No change that was tried survives the whole game day"
+                                   : "No change that was tried holds with all failing seeds";
+}
+
 static void print_search(const struct scenario *scenario, const struct invocation *line,
-                         const struct setting_search *search, const struct why_cure *found) {
+                         const struct setting_search *search, const struct why_cure *found, bool is_partial) {
     const struct setting *cause = setting_search_cause(search);
-    struct text words = {0};
-    printf("%s\nFails with seed %" PRIu64 ": %s\n", scenario->title, scenario->seed, search->failure);
-    printf("Among the next %d seeds, %u %s in the same way.\n", SETTING_SEEDS - 1, search->seed_count - 1,
-           search->seed_count == 2 ? "fails" : "fail");
+    why_report_goal(scenario, search->failure);
+    if (found->cure.set_count > 0) {
+        print_cures(search, found);
+    } else {
+        why_report_no_cure(is_partial ? WHY_STOPPED : explain_lack(search, found));
+    }
+    if (cause != NULL) {
+        struct text words = {0};
+        add_cause(search, cause, &words);
+        printf("\n");
+        report_wrapped(stdout, words.bytes, 0, 0);
+        text_free(&words);
+    } else if (found->cure.set_count == 0 && !is_partial) {
+        printf("`spacelike why` without --settings finds the moment that decided it.\n");
+    }
     if (search->count > 0) {
         print_table(search);
     }
-    if (cause != NULL) {
-        add_cause(search, cause, &words);
-    } else {
-        text_add(&words, "%s `spacelike why` without --settings finds the moment that decided it.",
-                 search->count == 0 ? "No caller has a timeout or retries."
-                                    : "No single change to a timeout or retry limit prevents it.");
-    }
-    printf("\n");
-    report_wrapped(stdout, words.bytes, 0, 0);
-    text_free(&words);
-    if (cause != NULL || found->cure.set_count > 0) {
-        add_cure(search, found, &words);
-        report_wrapped(stdout, words.bytes, 0, 0);
-        text_free(&words);
+    if (!is_partial) {
+        printf("Among the next %d seeds, %u %s in the same way.\n", SETTING_SEEDS - 1, search->seed_count - 1,
+               search->seed_count == 2 ? "fails" : "fail");
     }
     report_guess_search(scenario, &found->guesses, line);
     print_commands(scenario, line, cause, &found->cure);
@@ -252,7 +282,7 @@ static void add_cure_json(const struct why_cure *found, struct json_writer *json
 }
 
 static void print_json(const struct scenario *scenario, const struct setting_search *search,
-                       const struct why_cure *found) {
+                       const struct why_cure *found, bool is_partial) {
     struct json_writer json = {.file = stdout};
     json_begin_object(&json, NULL);
     json_put_count(&json, "schema", 1);
@@ -260,6 +290,7 @@ static void print_json(const struct scenario *scenario, const struct setting_sea
     json_put_seed(&json, "seed", scenario->seed);
     json_put_count(&json, "failing_seeds", search->seed_count);
     json_put_string(&json, "failure", search->seed_count > 0 ? search->failure : NULL);
+    json_put_bool(&json, "stopped", is_partial);
     why_settings_put_changes(search, &json);
     add_cure_json(found, &json);
     report_guess_search_json(scenario, &found->guesses, &json);
@@ -268,31 +299,31 @@ static void print_json(const struct scenario *scenario, const struct setting_sea
 
 enum exit_status why_settings(const struct scenario *scenario, const struct invocation *line, uint32_t jobs,
                               bool json) {
-    stop_watch();
+    why_stop_watch(line);
     struct setting_search search = setting_search_run(scenario, jobs);
     struct why_cure found = search.is_incomplete ? (struct why_cure){0} : why_cure_find(scenario, &search, jobs);
-    int stopped = stop_end();
+    const struct why_stop stop = why_stop_end();
+    const bool is_partial = stop.signal != 0 || stop.is_late;
     enum exit_status status = search.seed_count > 0                           ? EXIT_BROKE
                               : guess_search_doubts(scenario, &found.guesses) ? EXIT_INCONCLUSIVE
                                                                               : EXIT_HELD;
-    if (stopped != 0) {
-        stopped_tell("stopped before all settings were tried");
-        stopped_begin_again(NULL, "%s", "");
-    } else if (search.is_incomplete || found.is_incomplete) {
+    if (is_partial && search.seed_count == 0) {
+        status = EXIT_INCONCLUSIVE;
+    } else if (!is_partial && (search.is_incomplete || found.is_incomplete)) {
         fprintf(stderr, "spacelike why: no result, because a run crashed or had too little memory; --jobs 1 leaves "
                         "more for each run\n");
         status = EXIT_OWN_FAULT;
     } else if (json) {
-        print_json(scenario, &search, &found);
+        print_json(scenario, &search, &found, is_partial);
     } else if (search.seed_count == 0) {
-        printf("%s with seed %" PRIu64 " does not fail, so there is nothing to explain\n", scenario->path,
-               scenario->seed);
+        why_report_no_goal(scenario);
         report_guess_search(scenario, &found.guesses, line);
     } else {
-        print_search(scenario, line, &search, &found);
+        print_search(scenario, line, &search, &found, is_partial);
     }
     why_cure_free(&found);
     setting_search_free(&search);
-    stop_as(stopped);
+    why_report_stop(stop, line, "before all settings were tried");
+    stop_as(stop.signal);
     return status;
 }

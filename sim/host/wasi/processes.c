@@ -1,4 +1,5 @@
 /* Signals, crashes and cores, as provided by the module's launcher. */
+#include "sim/base/wall_clock.h"
 #include "sim/base/wasi/host.h"
 #include "sim/host/cores.h"
 #include "sim/host/stop.h"
@@ -25,8 +26,18 @@ void stop_watch(void) {
     }
 }
 
+static double ends_at; /* wall clock, s; 0: there is no time limit */
+
+void stop_after(double seconds) {
+    ends_at = seconds > 0 ? wall_seconds() + seconds : 0;
+}
+
 int stop_signal(void) {
-    return host_signal();
+    const int number = host_signal();
+    if (number == 0 && ends_at > 0 && wall_seconds() >= ends_at) {
+        return STOP_BY_TIME;
+    }
+    return number;
 }
 
 int stop_end(void) {

@@ -1,6 +1,7 @@
 #include "sim/search/cure/aim.h"
 
 #include "sim/scenario/derive.h"
+#include "sim/scenario/model_traits.h"
 
 #include "sim/format/json.h"
 
@@ -12,7 +13,7 @@ struct aiming {
     const struct scenario *scenario, *changed;
     const struct system_config *before, *after;
     uint32_t shift;
-    bool has_moved;
+    const char *words; /* "": no target has moved */
 };
 
 static const char *aim_at_place(const struct aiming *aiming, uint32_t place) {
@@ -28,14 +29,26 @@ static const char *aim_at_place(const struct aiming *aiming, uint32_t place) {
     return old->regions[place];
 }
 
+static bool has_fixed_leader(const struct system_config *system) {
+    return traits_apply(&(struct traits){.model = system->model, .params = system->params}, "failover=never");
+}
+
+/* If only the first node can ever lead, the others are nodes of another kind. */
+static uint32_t aim_at_node(const struct aiming *aiming, uint32_t number) {
+    const uint32_t nodes = aiming->after->nodes;
+    const bool spares_first =
+        number > 1 && nodes > 1 && has_fixed_leader(aiming->before) && has_fixed_leader(aiming->after);
+    const uint32_t first = spares_first ? 2 : 1;
+    return first + (number - first + aiming->shift) % (nodes + 1 - first);
+}
+
 static const char *aim_name(const struct aiming *aiming, const char *name) {
     const struct network_config *network = &aiming->scenario->network;
     const size_t length = strlen(aiming->before->name);
     if (strncmp(name, aiming->before->name, length) == 0 && name[length] == '/') {
         const uint32_t number = (uint32_t)strtoul(name + length + 1, NULL, 10);
         if (number > 0) {
-            return arena_format(aiming->arena, "%s/%u", aiming->before->name,
-                                (number - 1 + aiming->shift) % aiming->after->nodes + 1);
+            return arena_format(aiming->arena, "%s/%u", aiming->before->name, aim_at_node(aiming, number));
         }
     }
     for (uint32_t i = 0; i < network->region_count; i++) {
@@ -54,28 +67,74 @@ static void aim_items(struct aiming *aiming, cJSON *parent) {
         const char *other = cJSON_IsString(item) ? aim_name(aiming, item->valuestring) : NULL;
         if (other != NULL && !text_is_same(other, item->valuestring)) {
             cJSON_SetValuestring(item, other);
-            aiming->has_moved = true;
+            if (strstr(aiming->words, other) == NULL) {
+                aiming->words = arena_format(aiming->arena, "%s%s%s", aiming->words,
+                                             aiming->words[0] != '\0' ? " and " : "", other);
+            }
         }
         aim_items(aiming, item);
     }
 }
 
-const char *aim_faults(struct arena *arena, const struct scenario *scenario, const struct scenario *changed,
-                       uint32_t system, uint32_t shift) {
+struct aimed_faults aim_faults(struct arena *arena, const struct scenario *scenario, const struct scenario *changed,
+                               uint32_t system, uint32_t shift) {
     assert(system < scenario->system_count && changed->system_count == scenario->system_count);
-    struct aiming aiming = {arena, scenario, changed, &scenario->systems[system], &changed->systems[system],
-                            shift, false};
+    struct aiming aiming = {arena, scenario, changed, &scenario->systems[system], &changed->systems[system], shift, ""};
     cJSON *tree = derive_tree(scenario), *faults = cJSON_GetObjectItemCaseSensitive(tree, "faults");
     const char *set = NULL;
     if (faults != NULL) {
         aim_items(&aiming, faults);
     }
-    if (aiming.has_moved) {
+    if (aiming.words[0] != '\0') {
         struct text text = {0};
         json_print(faults, &text);
         set = arena_format(arena, "faults=%s", text.bytes);
         text_free(&text);
     }
     cJSON_Delete(tree);
-    return set;
+    return (struct aimed_faults){set, aiming.words};
+}
+
+static bool has_region(const struct scenario *scenario, struct selector_group group, uint32_t region) {
+    for (const struct selector *it = group.members; it < group.members + group.count; it++) {
+        if (it->kind == SELECT_REGION && network_is_within(&scenario->network, region, it->index)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_most_nodes(const struct scenario *scenario, struct selector_group group) {
+    const struct system_config *system = &scenario->systems[scenario->workloads[0].target];
+    uint32_t inside = 0;
+    for (uint32_t i = 0; i < system->nodes && system->regions != NULL; i++) {
+        inside += has_region(scenario, group, system->regions[i]);
+    }
+    return 2 * inside > system->nodes;
+}
+
+/* Of several groups, those without most of the nodes are the ones that are cut off. */
+static bool is_cut_off(const struct scenario *scenario, const struct fault_config *fault, uint32_t region) {
+    if (fault->form == PARTITION_ISOLATE) {
+        return has_region(scenario, fault->groups[0], region);
+    }
+    for (uint32_t i = 0; i < fault->group_count && fault->form == PARTITION_GROUPS; i++) {
+        if (has_region(scenario, fault->groups[i], region)) {
+            return !has_most_nodes(scenario, fault->groups[i]);
+        }
+    }
+    return false;
+}
+
+uint32_t aim_cut_off_columns(const struct choice_setting *setting, const struct scenario *scenario) {
+    uint32_t columns = 0;
+    for (const struct fault_config *it = scenario->faults; it < scenario->faults + scenario->fault_count; it++) {
+        for (uint32_t region = 0; region < scenario->network.region_count && it->kind == FAULT_PARTITION; region++) {
+            if (region_clients(scenario, region) > 0 && is_cut_off(scenario, it, region)) {
+                columns |= 1u << choice_region_index(setting, scenario, region);
+                columns |= 1u << choice_foreign_index(setting, scenario, region);
+            }
+        }
+    }
+    return columns;
 }

@@ -3,11 +3,20 @@
 #ifndef SIM_SEARCH_CURE_AIM_H
 #define SIM_SEARCH_CURE_AIM_H
 
+#include "sim/account/service/setting.h"
 #include "sim/scenario/scenario.h"
 
-/* The setting "faults=[...]" in which each node of the system is replaced by the one `shift` places after it, and each
- * region by the one which that node has in `changed`. NULL: these are the scenario's own faults. */
-const char *aim_faults(struct arena *arena, const struct scenario *scenario, const struct scenario *changed,
-                       uint32_t system, uint32_t shift);
+struct aimed_faults {
+    const char *set;   /* "faults=[...]"; NULL: these are the scenario's own faults */
+    const char *words; /* the new targets: "eu-central-1" */
+};
+
+/* Each node of the system is replaced by the one `shift` places after it, and each region by the one which that node
+ * has in `changed`. */
+struct aimed_faults aim_faults(struct arena *arena, const struct scenario *scenario, const struct scenario *changed,
+                               uint32_t system, uint32_t shift);
+
+/* A bit for each column of the setting with clients whom a partition itself cuts off. */
+uint32_t aim_cut_off_columns(const struct choice_setting *setting, const struct scenario *scenario);
 
 #endif

@@ -4,10 +4,12 @@
 
 #include <assert.h>
 
+#define CLIENTS_SIZE 8.0 /* within a rank, the system's settings come first */
+#define RANK_SIZE 100.0  /* more than the size of any single change */
+
 /* ---- Values ---- */
 
-/* The nearest of 1, 2, 5, 10, 20 and so on. */
-static int64_t round_roughly(int64_t value) {
+int64_t change_round(int64_t value) {
     int64_t decade = 1;
     while (value / decade >= 10) {
         decade *= 10;
@@ -27,10 +29,10 @@ uint32_t change_ladder(int64_t value, int64_t values[LADDER_MOST]) {
     uint32_t count = 0;
     for (size_t i = 0; i < sizeof factors / sizeof factors[0] && value > 0; i++) {
         if (value < INT64_MAX / 10 / factors[i]) {
-            values[count++] = round_roughly(value * factors[i]);
+            values[count++] = change_round(value * factors[i]);
         }
         if (value >= factors[i]) {
-            values[count++] = round_roughly(value / factors[i]);
+            values[count++] = change_round(value / factors[i]);
         }
     }
     assert(count <= LADDER_MOST);
@@ -54,7 +56,23 @@ const char *change_time(struct arena *arena, sim_time time) {
     return arena_text(arena, units_write_duration(text, sizeof text, time));
 }
 
+const char *change_workload_path(struct arena *arena, const struct workload_config *workload) {
+    return workload->name[0] == '\0' ? "workload" : arena_format(arena, "workloads.%s", workload->name);
+}
+
 /* ---- Lists ---- */
+
+struct change change_of_system(struct arena *arena, const struct scenario *scenario, uint32_t system, const char *key,
+                               const char *words) {
+    const char *name = scenario->systems[system].name;
+    const bool is_called = system == scenario->workloads[0].target;
+    return (struct change){.words = is_called ? words : arena_format(arena, "%s: %s", name, words),
+                           .products = "",
+                           .family = arena_format(arena, "systems.%s.%s", name, key),
+                           .system = system,
+                           .rank = RANK_HARDWARE,
+                           .is_likely = true};
+}
 
 void change_add_set(struct change *change, const char *set) {
     assert(change->set_count < CHANGE_MOST_SETS);
@@ -75,7 +93,15 @@ void changes_add(struct changes *changes, const struct change *change) {
     struct change *added = &changes->items[changes->count++];
     *added = *change;
     added->steps = 1;
+    added->rank = change->is_foreign ? RANK_FOREIGN : change->rank;
     added->products = change->products != NULL ? change->products : "";
+}
+
+bool change_comes_before(const struct change *one, const struct change *other) {
+    if (one->steps != other->steps) {
+        return one->steps < other->steps;
+    }
+    return one->rank != other->rank ? one->rank < other->rank : one->size < other->size;
 }
 
 bool change_overlaps(const struct change *one, const struct change *other) {
@@ -104,8 +130,13 @@ struct change change_join(struct arena *arena, const struct change *first, const
     both.family = arena_format(arena, "%s %s", is_in_order ? first->family : second->family,
                                is_in_order ? second->family : first->family);
     both.steps += second->steps;
-    both.size += second->size;
-    both.is_of_clients = first->is_of_clients || second->is_of_clients;
+    const struct change *major = first->rank > second->rank ? first : second, *minor = major == first ? second : first;
+    const double weight =
+        major->rank == RANK_HARDWARE ? RANK_SIZE * RANK_SIZE : 1; /* fewer machines, whatever the setting */
+    both.rank = major->rank;
+    both.size = weight * major->size + RANK_SIZE * minor->rank + minor->size;
+    both.needs = first->needs != NULL ? first->needs : second->needs;
+    both.is_foreign = first->is_foreign || second->is_foreign;
     assert(both.steps <= CHANGE_MOST_STEPS);
     return both;
 }
@@ -116,18 +147,21 @@ struct callers {
     struct changes *changes;
     const struct workload_config *workload;
     const char *path;
+    const cJSON *written;
 };
 
 static struct change change_clients(const struct callers *callers, const char *key, const char *value, double size) {
     struct arena *arena = callers->changes->arena;
     const char *name = callers->workload->name;
+    const bool is_written =
+        json_get(callers->written, arena_format(arena, "%.*s", (int)strcspn(key, "."), key)) != NULL;
     struct change change = {.words = arena_format(arena, "%s%s %s %s", name[0] != '\0' ? name : "clients'",
                                                   name[0] != '\0' ? ":" : "", key, value),
                             .family = arena_format(arena, "%s.%s", callers->path, key),
                             .system = callers->workload->target,
-                            .size = size,
+                            .size = CLIENTS_SIZE + size,
                             .is_likely = true,
-                            .is_of_clients = true};
+                            .rank = is_written ? RANK_WRITTEN : RANK_CLIENTS};
     change_add_set(&change, arena_format(arena, "%s=%s", change.family, value));
     return change;
 }
@@ -143,10 +177,12 @@ static void add_retries(const struct callers *callers) {
     const struct call_policy *policy = &callers->workload->policy;
     if (policy->retries.attempts > 1) {
         add_of_clients(callers, "retries.budget", "0.1");
+        add_of_clients(callers, "retries.attempts", "1");
+        add_of_clients(callers, "retries.attempts", "10");
     } else {
         struct change change = change_clients(callers, "retries.attempts", "3", 1);
         if (policy->retries.timeout == SIM_NEVER && policy->deadline != SIM_NEVER) {
-            const char *timeout = change_time(arena, round_roughly(policy->deadline / (USUAL_ATTEMPTS + 1)));
+            const char *timeout = change_time(arena, change_round(policy->deadline / (USUAL_ATTEMPTS + 1)));
             change_add_set(&change, arena_format(arena, "%s.retries.timeout=%s", callers->path, timeout));
             change.words = arena_format(arena, "%s of %s each", change.words, timeout);
         }
@@ -165,9 +201,7 @@ static void add_retries(const struct callers *callers) {
 
 /* The deadline stays, because it defines success. Retries that were filled in suit the network already. */
 static void add_clients(struct changes *changes, const struct workload_config *workload, const cJSON *written) {
-    const char *path =
-        workload->name[0] == '\0' ? "workload" : arena_format(changes->arena, "workloads.%s", workload->name);
-    const struct callers callers = {changes, workload, path};
+    const struct callers callers = {changes, workload, change_workload_path(changes->arena, workload), written};
     if (json_get(written, "retries") != NULL || workload->policy.retries.attempts == 1) {
         add_retries(&callers);
     }
@@ -180,6 +214,12 @@ static void add_clients(struct changes *changes, const struct workload_config *w
     if (workload->policy.avoid_down == 0) {
         add_of_clients(&callers, "avoid_down", "1s");
     }
+    if (workload->policy.avoid_after > SIM_SECOND) {
+        add_of_clients(&callers, "avoid_after", "1s");
+    }
+    if (workload->policy.local_only) {
+        add_of_clients(&callers, "local_only", "false");
+    }
 }
 
 void changes_add_all(struct changes *changes, const struct scenario *scenario) {
@@ -187,6 +227,7 @@ void changes_add_all(struct changes *changes, const struct scenario *scenario) {
     for (uint32_t i = 0; i < scenario->system_count; i++) {
         changes_add_parameters(changes, scenario, i, json_get(json_get(written, "systems"), scenario->systems[i].name));
         changes_add_machines(changes, scenario, i);
+        changes_add_devices(changes, scenario, i);
     }
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
         add_clients(changes, &scenario->workloads[i], cJSON_GetArrayItem(json_get(written, "workloads"), (int)i));

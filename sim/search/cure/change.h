@@ -5,7 +5,19 @@
 #include "sim/format/json.h"
 #include "sim/scenario/scenario.h"
 
-enum { CHANGE_MOST_STEPS = 2, CHANGE_MOST_SETS = 16 };
+enum { CHANGE_MOST_STEPS = 2, CHANGE_MOST_SETS = 20 };
+
+/* What an operator would try first. */
+enum change_rank {
+    RANK_USUAL,   /* a majority, or the default of a parameter that the scenario has changed */
+    RANK_WRITTEN, /* another value of such a setting, or a level that the product names */
+    RANK_MAIN,    /* the model says that the parameter decides answers */
+    RANK_CLIENTS,
+    RANK_OTHER,
+    RANK_MOVE,
+    RANK_HARDWARE,
+    RANK_FOREIGN /* the model has the setting, but the product may not */
+};
 
 struct change {
     const char *sets[CHANGE_MOST_SETS]; /* "path=value" each, as for --set */
@@ -18,10 +30,13 @@ struct change {
     const char *family;   /* the same for changes that differ only in their size */
     uint32_t system;      /* that it changes, or whose clients it changes */
     uint32_t steps;       /* 1, or 2 for two changes together */
-    double size;          /* about the logarithm of the factor; nodes and cores count as much more */
-    bool is_likely;       /* the scenario sets it, or the model says that it decides answers */
-    bool is_written;      /* it is a parameter that the scenario sets */
-    bool is_of_clients;
+    const char *needs;    /* how fast a device must be, as a sentence; NULL: it changes none */
+    enum change_rank rank;
+    double size;     /* within its rank: about the logarithm of the factor */
+    bool is_likely;  /* it is tried in the first round */
+    bool is_switch;  /* it sets a flag or a choice, not an amount */
+    bool is_foreign; /* the product's table does not have one of its values */
+    bool is_written; /* it is a parameter that the scenario sets */
 };
 
 /* All texts are in the arena. */
@@ -34,6 +49,7 @@ struct changes {
 /* Some may give no valid scenario. */
 void changes_add_all(struct changes *changes, const struct scenario *scenario);
 
+bool change_comes_before(const struct change *one, const struct change *other);
 bool change_overlaps(const struct change *one, const struct change *other); /* both set the same value */
 /* One change, and then another one that was found for the scenario with the first. */
 struct change change_join(struct arena *arena, const struct change *first, const struct change *second);
@@ -45,11 +61,17 @@ void change_add_set(struct change *change, const char *set);
 void changes_add_parameters(struct changes *changes, const struct scenario *scenario, uint32_t system,
                             const cJSON *written); /* the system as the scenario's author wrote it, or NULL */
 void changes_add_machines(struct changes *changes, const struct scenario *scenario, uint32_t system);
+void changes_add_devices(struct changes *changes, const struct scenario *scenario, uint32_t system);
+/* A change of a key of the system, still without settings. */
+struct change change_of_system(struct arena *arena, const struct scenario *scenario, uint32_t system, const char *key,
+                               const char *words);
 
 enum { LADDER_MOST = 10 };
 /* Round values that are about 2, 5, 20 and 100 times as large as `value`, and as small. Returns their number. */
 uint32_t change_ladder(int64_t value, int64_t values[LADDER_MOST]);
+int64_t change_round(int64_t value);                         /* to the nearest of 1, 2, 5, 10, 20 and so on */
 double change_distance(int64_t from, int64_t to);            /* as `size` */
 const char *change_time(struct arena *arena, sim_time time); /* "200ms" */
+const char *change_workload_path(struct arena *arena, const struct workload_config *workload); /* for --set */
 
 #endif

@@ -6,15 +6,12 @@
 #include "sim/scenario/derive.h"
 #include "sim/scenario/regions.h"
 
-enum { MOST_PLACES = 8, MOST_PLACED_NODES = 16, NEARBY_REGIONS = 2, SPREAD_PLACES = 3 };
-
-/* Sizes of changes. Any parameter comes before a move, and that before new hardware. */
-#define MOVE_SIZE 8.0
-#define HARDWARE_SIZE 16.0
+enum { MOST_PLACES = 10, MOST_ADDED = 4, MOST_PLACED_NODES = 16, NEARBY_REGIONS = 2, SPREAD_PLACES = 3 };
 
 struct site {
     const char *name, *shown;
-    bool is_new; /* the scenario does not have it */
+    const char *region; /* its own name, unless it is a zone */
+    bool is_new;        /* the scenario does not have it */
 };
 
 struct building {
@@ -24,23 +21,14 @@ struct building {
     const struct system_config *system;
     struct site sites[MOST_PLACES]; /* those with its nodes come first */
     uint32_t site_count, used_sites;
-    uint32_t node_sites[MOST_PLACED_NODES + 2];
+    uint32_t node_sites[MOST_PLACED_NODES + MOST_ADDED];
 };
-
-static struct change begin(const struct building *building, const char *key, const char *words, double size) {
-    struct arena *arena = building->changes->arena;
-    const bool is_called = building->index == building->scenario->workloads[0].target;
-    return (struct change){.words = is_called ? words : arena_format(arena, "%s: %s", building->system->name, words),
-                           .family = arena_format(arena, "systems.%s.%s", building->system->name, key),
-                           .system = building->index,
-                           .size = size,
-                           .is_likely = true};
-}
 
 static void add_count(const struct building *building, const char *key, uint32_t from, uint32_t to) {
     struct arena *arena = building->changes->arena;
     struct change change =
-        begin(building, key, arena_format(arena, "%s %u", key, to), HARDWARE_SIZE + change_distance(from, to));
+        change_of_system(arena, building->scenario, building->index, key, arena_format(arena, "%s %u", key, to));
+    change.size = 1 + change_distance(from, to);
     change_add_set(&change, arena_format(arena, "%s=%u", change.family, to));
     changes_add(building->changes, &change);
 }
@@ -61,7 +49,9 @@ static uint32_t add_site(struct building *building, struct site site) {
 
 static uint32_t add_own_site(struct building *building, uint32_t region) {
     const struct network_config *network = &building->scenario->network;
-    return add_site(building, (struct site){.name = network->regions[region], .shown = region_place(network, region)});
+    return add_site(building, (struct site){.name = network->regions[region],
+                                            .shown = region_place(network, region),
+                                            .region = network->regions[network_region_of(network, region)]});
 }
 
 static bool has_city(const struct network_config *network, const char *city) {
@@ -94,8 +84,24 @@ static void add_nearby_sites(struct building *building, uint32_t region) {
             }
         }
         if (nearest != NULL) {
-            add_site(building, (struct site){nearest->name, nearest->city, true});
+            add_site(building, (struct site){nearest->name, nearest->city, nearest->name, true});
             reached = least;
+        }
+    }
+}
+
+/* A cloud's zones have the name of their region and a letter. The reader refuses those that do not exist. */
+static void add_other_zones(struct building *building, uint32_t region) {
+    const struct network_config *network = &building->scenario->network;
+    const char *home = network->regions[region];
+    for (int letter = 0; letter < SPREAD_PLACES; letter++) {
+        const char *name = arena_format(building->changes->arena, "%s%c", home, 'a' + letter);
+        bool is_new = true;
+        for (uint32_t i = 0; i < network->region_count; i++) {
+            is_new = is_new && !text_is_same(network->regions[i], name);
+        }
+        if (is_new) {
+            add_site(building, (struct site){name, name, home, true});
         }
     }
 }
@@ -121,6 +127,9 @@ static bool find_sites(struct building *building) {
         if (is_zone_at_home || (i != home && region_clients(building->scenario, i) > 0)) {
             add_own_site(building, i);
         }
+    }
+    if (home != system->regions[0] && place_of_name(network->regions[home], regions_cloud(network)) != NULL) {
+        add_other_zones(building, home);
     }
     add_nearby_sites(building, home);
     for (uint32_t i = 0; i < network->region_count; i++) {
@@ -162,8 +171,10 @@ static void list_new_regions(const struct building *building, struct change *cha
 static void add_placement(const struct building *building, const uint32_t *sites, uint32_t nodes, const char *words) {
     struct arena *arena = building->changes->arena;
     const uint32_t before = building->system->nodes;
-    struct change change = nodes == before ? begin(building, "placement", words, MOVE_SIZE)
-                                           : begin(building, "nodes", words, HARDWARE_SIZE + nodes - before);
+    struct change change =
+        change_of_system(arena, building->scenario, building->index, nodes == before ? "placement" : "nodes", words);
+    change.rank = nodes == before ? RANK_MOVE : RANK_HARDWARE;
+    change.size = 1 + change_distance(before, nodes);
     const char *list = "";
     bool has_new_site = false;
     for (uint32_t i = 0; i < nodes; i++) {
@@ -183,7 +194,7 @@ static void add_placement(const struct building *building, const uint32_t *sites
 /* The last node of a place moves, because the first one may be the leader. */
 static void add_moves(const struct building *building) {
     const uint32_t nodes = building->system->nodes;
-    uint32_t sites[MOST_PLACED_NODES + 2];
+    uint32_t sites[MOST_PLACED_NODES + MOST_ADDED];
     for (uint32_t node = nodes; node-- > 0;) {
         const uint32_t from = building->node_sites[node];
         for (uint32_t to = 0; to < building->site_count; to++) {
@@ -198,27 +209,48 @@ static void add_moves(const struct building *building) {
     }
 }
 
-/* Two places are not enough for a majority that survives the loss of either. */
-static void add_spread(const struct building *building) {
-    const struct site *it = building->sites;
-    const uint32_t nodes = building->system->nodes > SPREAD_PLACES ? building->system->nodes : SPREAD_PLACES;
+/* For a system in one place that is far from its clients. */
+static void add_relocations(const struct building *building) {
     uint32_t sites[MOST_PLACED_NODES];
-    if (building->used_sites >= SPREAD_PLACES || building->site_count < SPREAD_PLACES) {
+    for (uint32_t to = 1; to < building->site_count && building->used_sites == 1 && building->system->nodes > 1; to++) {
+        for (uint32_t i = 0; i < building->system->nodes; i++) {
+            sites[i] = to;
+        }
+        add_placement(building, sites, building->system->nodes,
+                      arena_format(building->changes->arena, "all nodes move to %s", building->sites[to].shown));
+    }
+}
+
+/* Two places are not enough for a majority that survives the loss of either. It takes the first three sites, or the
+ * first three in different regions. */
+static void add_spread(const struct building *building, uint32_t nodes, bool needs_regions) {
+    const struct site *all = building->sites;
+    uint32_t sites[MOST_PLACED_NODES + MOST_ADDED], count = 0;
+    for (uint32_t site = 0; site < building->site_count && count < SPREAD_PLACES; site++) {
+        bool is_apart = true;
+        for (uint32_t i = 0; i < count && needs_regions; i++) {
+            is_apart = is_apart && !text_is_same(all[sites[i]].region, all[site].region);
+        }
+        if (is_apart) {
+            sites[count++] = site;
+        }
+    }
+    if (count < SPREAD_PLACES || nodes < SPREAD_PLACES) {
         return;
     }
-    for (uint32_t i = 0; i < nodes; i++) {
-        sites[i] = i % SPREAD_PLACES;
+    for (uint32_t i = SPREAD_PLACES; i < nodes; i++) {
+        sites[i] = sites[i % SPREAD_PLACES];
     }
     add_placement(building, sites, nodes,
-                  arena_format(building->changes->arena, "%u nodes in %s, %s and %s", nodes, it[0].shown, it[1].shown,
-                               it[2].shown));
+                  arena_format(building->changes->arena, "%u nodes in %s, %s and %s", nodes, all[sites[0]].shown,
+                               all[sites[1]].shown, all[sites[2]].shown));
 }
 
 /* One more node anywhere. One more raises the majority of an odd number, so also two more, where there are fewest. */
 static void add_nodes(const struct building *building) {
     struct arena *arena = building->changes->arena;
     const uint32_t nodes = building->system->nodes;
-    uint32_t sites[MOST_PLACED_NODES + 2];
+    uint32_t sites[MOST_PLACED_NODES + MOST_ADDED];
     memcpy(sites, building->node_sites, sizeof sites);
     for (uint32_t to = 0; to < building->site_count; to++) {
         sites[nodes] = to;
@@ -241,11 +273,16 @@ void changes_add_machines(struct changes *changes, const struct scenario *scenar
                              config->has_key_service || config->type_services != NULL;
     if (find_sites(&building)) {
         add_moves(&building);
-        add_spread(&building);
         add_nodes(&building);
+        for (uint32_t added = 0; added <= MOST_ADDED; added++) {
+            add_spread(&building, config->nodes + added, false);
+            add_spread(&building, config->nodes + added, true);
+        }
+        add_relocations(&building);
     } else {
-        add_count(&building, "nodes", config->nodes, config->nodes + 1);
-        add_count(&building, "nodes", config->nodes, config->nodes + 2);
+        for (uint32_t added = 1; added <= MOST_ADDED; added++) {
+            add_count(&building, "nodes", config->nodes, config->nodes + added);
+        }
     }
     for (uint32_t factor = 2; factor <= 8 && needs_cores; factor *= 2) {
         add_count(&building, "cores", config->cores, factor * config->cores);

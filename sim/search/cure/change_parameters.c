@@ -2,10 +2,13 @@
  * Shares and distributions stay as they are: they describe what happens to a system, and are not its settings. */
 #include "sim/search/cure/change.h"
 
+#include "sim/account/service/setting.h"
 #include "sim/scenario/common_name.h"
+#include "sim/scenario/derive.h"
 #include "sim/scenario/like.h"
 #include "sim/scenario/model_traits.h"
 #include "sim/scenario/regions.h"
+#include "sim/search/cure/product_words.h"
 
 #include <assert.h>
 
@@ -13,6 +16,8 @@ enum {
     MOST_NODES_COUNTED = 64, /* a count with no higher limit is probably one of nodes */
     MOST_COUNTED = 7,        /* up to this many nodes, each number is tried */
     REPLICAS_SIZE = 4,       /* another number of copies is a larger change than another quorum */
+    CHOICE_SIZE = 7,         /* another choice is another design, so other amounts come first */
+    MOST_UNDONE = 4,         /* parameters that go back to their defaults together */
     HEARTBEATS = 10          /* in an election timeout */
 };
 
@@ -23,7 +28,8 @@ struct tuning {
     const struct scenario *scenario;
     uint32_t index;
     const struct system_config *system;
-    const cJSON *given; /* its "params", as they were written */
+    const struct system_config *usual; /* the same without its "params", if that is valid; or else `system` */
+    const cJSON *given;                /* its "params", as they were written */
     const struct product *product;
     struct traits traits;
 };
@@ -67,28 +73,59 @@ static bool is_written(const struct tuning *tuning, const struct parameter *para
     return common_name_given(tuning->given, tuning->system->model->name, parameter->name) != NULL;
 }
 
-/* ---- The product's words ---- */
+static bool is_switch(const struct parameter *parameter) {
+    return parameter->type == PARAM_FLAG || parameter->type == PARAM_CHOICE;
+}
 
-/* "consistency QUORUM" if a row has this value, or else only the name of a row that has the parameter; "": none has. */
-static const char *find_product_words(const struct tuning *tuning, const char *name, const char *value) {
+static bool is_integer(const struct parameter *parameter) {
+    return parameter->type == PARAM_COUNT || parameter->type == PARAM_BYTES || parameter->type == PARAM_DURATION ||
+           parameter->type == PARAM_DURATION_RANGE;
+}
+
+/* ---- Values as text ---- */
+
+/* A range goes from the value to twice as much, unless it is the default. */
+static sim_time end_of_range(const struct tuning *tuning, const struct parameter *parameter, sim_time start) {
+    sim_time usual[2];
+    memcpy(usual, (const char *)tuning->usual->params + parameter->offset, sizeof usual);
+    return start == usual[0] ? usual[1] : 2 * start;
+}
+
+static const char *write_integer(const struct tuning *tuning, const struct parameter *parameter, int64_t value) {
     struct arena *arena = tuning->changes->arena;
-    const char *key = arena_format(arena, "\"%s\": ", name), *found = "";
-    const struct product_setting *const tables[] = {tuning->product->options, tuning->product->settings};
-    for (size_t i = 0; i < sizeof tables / sizeof tables[0]; i++) {
-        for (const struct product_setting *row = tables[i]; row != NULL && row->name != NULL; row++) {
-            const char *at = row->params != NULL ? strstr(row->params, key) : NULL;
-            if (at == NULL) {
-                continue;
-            }
-            const int length = (int)strcspn(row->name, ",");
-            at += strlen(key) + (at[strlen(key)] == '"');
-            if (strncmp(at, value, strlen(value)) == 0 && strchr("\",", at[strlen(value)]) != NULL) {
-                return arena_format(arena, "%.*s %s", length, row->name, row->value);
-            }
-            found = found[0] == '\0' ? arena_format(arena, "%.*s", length, row->name) : found;
-        }
+    if (parameter->type == PARAM_DURATION_RANGE) {
+        return arena_format(arena, "[\"%s\",\"%s\"]", change_time(arena, value),
+                            change_time(arena, end_of_range(tuning, parameter, value)));
     }
-    return found;
+    if (parameter->type == PARAM_DURATION) {
+        return change_time(arena, value);
+    }
+    return arena_format(arena, "%lld%s", (long long)value, parameter->type == PARAM_BYTES ? "B" : "");
+}
+
+/* The value that `system` has, as for --set; "": it is of another type. */
+static const char *write_value(const struct tuning *tuning, const struct system_config *system,
+                               const struct parameter *parameter) {
+    const void *value = (const char *)system->params + parameter->offset;
+    if (parameter->type == PARAM_FLAG) {
+        return *(const bool *)value ? "true" : "false";
+    }
+    if (parameter->type == PARAM_CHOICE) {
+        return parameter->choices[*(const int32_t *)value];
+    }
+    if (parameter->type == PARAM_DURATION_RANGE) {
+        struct arena *arena = tuning->changes->arena;
+        const sim_time *range = value;
+        return arena_format(arena, "[\"%s\",\"%s\"]", change_time(arena, range[0]), change_time(arena, range[1]));
+    }
+    return is_integer(parameter) ? write_integer(tuning, parameter, *(const int64_t *)value) : "";
+}
+
+/* Whether the scenario gives it another value than its default. */
+static bool is_unusual(const struct tuning *tuning, const struct parameter *parameter) {
+    const char *own = write_value(tuning, tuning->system, parameter);
+    return is_written(tuning, parameter) &&
+           (own[0] == '\0' || !text_is_same(own, write_value(tuning, tuning->usual, parameter)));
 }
 
 /* ---- One change ---- */
@@ -98,13 +135,41 @@ static const char *path_of(const struct tuning *tuning, const char *name) {
 }
 
 static struct change begin_change(const struct tuning *tuning, const struct parameter *parameter) {
-    const bool is_called = tuning->index == tuning->scenario->workloads[0].target;
-    return (struct change){.words = is_called ? "" : arena_format(tuning->changes->arena, "%s: ", tuning->system->name),
-                           .products = "",
-                           .family = path_of(tuning, parameter->name),
-                           .system = tuning->index,
-                           .is_likely = has_trait(tuning, parameter) || is_written(tuning, parameter),
-                           .is_written = is_written(tuning, parameter)};
+    struct arena *arena = tuning->changes->arena;
+    struct change change =
+        change_of_system(arena, tuning->scenario, tuning->index, arena_format(arena, "params.%s", parameter->name), "");
+    change.rank = has_trait(tuning, parameter) ? RANK_MAIN : RANK_OTHER;
+    change.is_written = is_written(tuning, parameter);
+    change.is_likely = change.is_written || change.rank == RANK_MAIN;
+    change.is_switch = is_switch(parameter);
+    return change;
+}
+
+static void raise_rank(struct change *change, enum change_rank rank) {
+    change->rank = rank < change->rank ? rank : change->rank;
+    change->is_likely = true;
+}
+
+static void mark_majority(struct change *change) {
+    raise_rank(change, RANK_USUAL);
+    change->size = 0;
+}
+
+/* A row with a flag or a choice often says how the product works, and not what one can set. */
+static void name_in_product(const struct tuning *tuning, struct change *change, const struct parameter *parameter,
+                            const char *value) {
+    struct arena *arena = tuning->changes->arena;
+    const struct product_words words = product_words_find(arena, tuning->product, parameter->name, value);
+    const bool is_fixed = words.is_lacking || (is_switch(parameter) && words.text[0] != '\0');
+    if (words.has_value) {
+        raise_rank(change, RANK_WRITTEN);
+    } else if (is_fixed && !words.is_noted && !is_written(tuning, parameter)) {
+        change->is_foreign = true;
+    }
+    if (strstr(change->products, words.text) == NULL) {
+        change->products =
+            arena_format(arena, "%s%s%s", change->products, change->products[0] != '\0' ? "; " : "", words.text);
+    }
 }
 
 /* `value` is as for --set, and `shown` is for readers. */
@@ -118,34 +183,26 @@ static void set_shown(const struct tuning *tuning, struct change *change, const 
         change_add_set(change, arena_format(arena, "%s=null", path_of(tuning, given->string)));
     }
     change_add_set(change, arena_format(arena, "%s=%s", path_of(tuning, parameter->name), value));
-    const char *own = tuning->product != NULL ? find_product_words(tuning, parameter->name, value) : "";
-    if (strstr(change->products, own) == NULL) {
-        change->products =
-            arena_format(arena, "%s%s%s", change->products, change->products[0] != '\0' ? "; " : "", own);
+    if (is_unusual(tuning, parameter)) {
+        const bool is_default = text_is_same(value, write_value(tuning, tuning->usual, parameter));
+        raise_rank(change, is_default ? RANK_USUAL : RANK_WRITTEN);
+    }
+    if (tuning->product != NULL) {
+        name_in_product(tuning, change, parameter, value);
     }
 }
 
-static const char *write_integer(const struct tuning *tuning, const struct parameter *parameter, int64_t value) {
-    struct arena *arena = tuning->changes->arena;
-    if (parameter->type == PARAM_DURATION_RANGE) {
-        return arena_format(arena, "[\"%s\",\"%s\"]", change_time(arena, value), change_time(arena, 2 * value));
-    }
-    if (parameter->type == PARAM_DURATION) {
-        return change_time(arena, value);
-    }
-    return arena_format(arena, "%lld%s", (long long)value, parameter->type == PARAM_BYTES ? "B" : "");
-}
-
-/* For a count, a size or a duration. A range goes from the value to twice as much. */
+/* For a count, a size or a duration. */
 static void set_integer(const struct tuning *tuning, struct change *change, const struct parameter *parameter,
                         int64_t value) {
     struct arena *arena = tuning->changes->arena;
-    if (value == integer_of(tuning, parameter)) {
+    const char *written = write_integer(tuning, parameter, value), *shown = written;
+    if (text_is_same(written, write_value(tuning, tuning->system, parameter))) {
         return;
     }
-    const char *written = write_integer(tuning, parameter, value), *shown = written;
     if (parameter->type == PARAM_DURATION_RANGE) {
-        shown = arena_format(arena, "%s to %s", change_time(arena, value), change_time(arena, 2 * value));
+        shown = arena_format(arena, "%s to %s", change_time(arena, value),
+                             change_time(arena, end_of_range(tuning, parameter, value)));
     }
     set_shown(tuning, change, parameter, written, shown);
     const double distance = change_distance(integer_of(tuning, parameter), value);
@@ -156,15 +213,38 @@ static void set_integer(const struct tuning *tuning, struct change *change, cons
     }
 }
 
-static void add_word(const struct tuning *tuning, const struct parameter *parameter, const char *value,
-                     const char *shown) {
+static struct scenario *apply_change(const struct tuning *tuning, const struct change *change) {
+    return derive_from_origin(tuning->scenario, change->sets, change->set_count);
+}
+
+/* Read leases and bounds on staleness rest on the leader's own lease. */
+static void set_needed_lease(const struct tuning *tuning, struct change *change) {
+    const char *setting = traits_lease_setting(tuning->system->model);
+    if (setting == NULL || strpbrk(setting, " |<") != NULL || traits_apply(&tuning->traits, setting)) {
+        return;
+    }
+    const int length = (int)strcspn(setting, "=");
+    const struct parameter *parameter =
+        traits_parameter(tuning->system->model, arena_format(tuning->changes->arena, "%.*s", length, setting));
+    struct scenario *alone = apply_change(tuning, change);
+    if (alone == NULL && parameter != NULL && setting[length] == '=') {
+        set_shown(tuning, change, parameter, setting + length + 1, setting + length + 1);
+        change->size += CHOICE_SIZE;
+    }
+    scenario_free(alone);
+}
+
+static struct change add_word(const struct tuning *tuning, const struct parameter *parameter, const char *value,
+                              const char *shown, double size) {
     struct change change = begin_change(tuning, parameter);
     set_shown(tuning, &change, parameter, value, shown);
-    change.size = 1;
+    change.size = size;
     if (parameter->type == PARAM_CHOICE) { /* two choices are two ideas */
         change.family = change.sets[change.set_count - 1];
     }
+    set_needed_lease(tuning, &change);
     changes_add(tuning->changes, &change);
+    return change;
 }
 
 /* ---- Values that belong together ---- */
@@ -185,7 +265,7 @@ static void set_linked(const struct tuning *tuning, struct change *change, const
     }
 }
 
-/* The quorums that just overlap, and the smallest ones. */
+/* Two majorities, the quorums that just overlap, and the smallest ones. */
 static void add_quorum_pairs(const struct tuning *tuning) {
     const struct parameter *replicas = find_of_kind(tuning, TRAIT_REPLICAS, NULL);
     const struct parameter *read = find_of_kind(tuning, TRAIT_QUORUM, NULL);
@@ -194,6 +274,13 @@ static void add_quorum_pairs(const struct tuning *tuning) {
         return;
     }
     const int64_t n = integer_of(tuning, replicas);
+    struct change majorities = begin_change(tuning, read);
+    set_integer(tuning, &majorities, read, n / 2 + 1);
+    set_integer(tuning, &majorities, write, n / 2 + 1);
+    mark_majority(&majorities);
+    majorities.size = tuning->product != NULL ? 0.1 : 0; /* a product's users know its level better */
+    majorities.family = majorities.words;
+    changes_add(tuning->changes, &majorities);
     for (int64_t r = n; r >= 0; r--) {
         struct change change = begin_change(tuning, read);
         set_integer(tuning, &change, read, r > 0 ? r : 1);
@@ -203,21 +290,87 @@ static void add_quorum_pairs(const struct tuning *tuning) {
     }
 }
 
+/* A choice with each value of a main amount that only this choice uses: a hybrid fan-out with its threshold. */
+static void add_with_amounts(const struct tuning *tuning, const struct change *choice) {
+    struct scenario *changed = apply_change(tuning, choice);
+    if (changed == NULL) {
+        return;
+    }
+    const struct traits after = {.model = tuning->system->model, .params = changed->systems[tuning->index].params};
+    for (const struct model_trait *it = after.model->traits; it != NULL && it->kind != TRAIT_NONE; it++) {
+        const bool is_main = it->kind == TRAIT_MAIN || it->kind == TRAIT_STALENESS_BOUND;
+        const struct parameter *amount =
+            is_main && it->parameter != NULL ? traits_parameter(after.model, it->parameter) : NULL;
+        if (amount == NULL || !is_integer(amount) || traits_apply(&tuning->traits, it->when) ||
+            !traits_apply(&after, it->when)) {
+            continue;
+        }
+        int64_t values[LADDER_MOST];
+        const uint32_t count = change_ladder(integer_of(tuning, amount), values);
+        for (uint32_t i = 0; i < count; i++) {
+            struct change both = *choice;
+            set_integer(tuning, &both, amount, values[i]);
+            set_linked(tuning, &both, amount, values[i]);
+            both.size = choice->size + change_distance(integer_of(tuning, amount), values[i]);
+            both.is_switch = false;
+            changes_add(tuning->changes, &both);
+        }
+    }
+    scenario_free(changed);
+}
+
 /* Parameters with the same list of choices, such as the levels of reads and writes, also change together. */
 static void add_choice(const struct tuning *tuning, const struct parameter *parameter, int32_t choice) {
     const char *name = parameter->choices[choice];
-    if (choice != *(const int32_t *)value_of(tuning, parameter)) {
-        add_word(tuning, parameter, name, name);
-    }
     struct change change = begin_change(tuning, parameter);
+    uint32_t levels = 0;
     for (const struct parameter *it = tuning->system->model->parameters; it->name != NULL; it++) {
+        levels += it->choices == parameter->choices;
         if (it->choices == parameter->choices && choice != *(const int32_t *)value_of(tuning, it)) {
             set_shown(tuning, &change, it, name, name);
         }
     }
     change.family = change.words;
-    change.size = 1;
-    changes_add(tuning->changes, &change);
+    change.size = CHOICE_SIZE + 1;
+    if (text_has_word("quorum local_quorum", name) && change.rank <= RANK_WRITTEN) {
+        mark_majority(&change);
+    }
+    if (levels > 1) {
+        changes_add(tuning->changes, &change);
+    }
+    if (choice != *(const int32_t *)value_of(tuning, parameter)) {
+        const struct change alone = add_word(tuning, parameter, name, name, CHOICE_SIZE);
+        add_with_amounts(tuning, &alone);
+    }
+}
+
+/* A file can have several mistakes. Each set of its unusual values goes back to the defaults. */
+static void add_defaults(const struct tuning *tuning) {
+    const struct parameter *unusual[MOST_UNDONE];
+    uint32_t count = 0;
+    for (const struct parameter *it = tuning->system->model->parameters;
+         it != NULL && it->name != NULL && count < MOST_UNDONE; it++) {
+        if (is_unusual(tuning, it) && (is_switch(it) || is_integer(it)) && !text_is_same(it->name, "bug")) {
+            unusual[count++] = it;
+        }
+    }
+    for (uint32_t set = 1; set < 1u << count; set++) {
+        struct change change = begin_change(tuning, unusual[__builtin_ctz(set)]);
+        for (uint32_t left = set; left != 0; left &= left - 1) {
+            const struct parameter *it = unusual[__builtin_ctz(left)];
+            const char *value = write_value(tuning, tuning->usual, it);
+            if (is_switch(it)) {
+                set_shown(tuning, &change, it, value, value);
+            } else {
+                set_integer(tuning, &change, it, traits_integer(tuning->usual, it->name));
+            }
+        }
+        if (__builtin_popcount(set) > 1) {
+            change.family = change.words;
+            change.size = 2.0 * CHOICE_SIZE * __builtin_popcount(set);
+            changes_add(tuning->changes, &change);
+        }
+    }
 }
 
 /* ---- Each type ---- */
@@ -249,21 +402,41 @@ static void add_integer(const struct tuning *tuning, const struct parameter *par
     const bool is_time = parameter->type == PARAM_DURATION || parameter->type == PARAM_DURATION_RANGE;
     const double number = is_time ? (double)value / 1e9 : (double)value;
     const bool has_range = parameter->low < parameter->high;
-    if (value == integer_of(tuning, parameter) ||
-        (has_range && (number < parameter->low || number > parameter->high))) {
+    if (has_range && (number < parameter->low || number > parameter->high)) {
         return;
     }
     if (is_time && is_too_short(tuning, parameter, value)) {
         return;
     }
+    if (parameter == find_of_kind(tuning, TRAIT_ELECTION_TIMEOUT, NULL) && value > integer_of(tuning, parameter) &&
+        value > tuning->scenario->duration / 3) {
+        return; /* the first election would take most of the run */
+    }
     struct change change = begin_change(tuning, parameter);
     set_integer(tuning, &change, parameter, value);
+    if (change.set_count == 0) {
+        return;
+    }
+    const enum change_rank rank = change.rank; /* the linked values only follow */
     set_linked(tuning, &change, parameter, value);
+    change.rank = rank;
+    if (rank <= RANK_WRITTEN && phrase_ends_with(parameter->name, "quorum") && value == tuning->system->nodes / 2 + 1) {
+        mark_majority(&change);
+    }
     changes_add(tuning->changes, &change);
 }
 
+static void add_around(const struct tuning *tuning, const struct parameter *parameter, int64_t middle) {
+    int64_t values[LADDER_MOST];
+    const uint32_t count = change_ladder(middle, values);
+    add_integer(tuning, parameter, middle);
+    for (uint32_t i = 0; i < count; i++) {
+        add_integer(tuning, parameter, values[i]);
+    }
+}
+
 static void add_integers(const struct tuning *tuning, const struct parameter *parameter) {
-    int64_t values[LADDER_MOST], from = integer_of(tuning, parameter);
+    int64_t from = integer_of(tuning, parameter);
     if (parameter->type == PARAM_COUNT && parameter->high > 0 && parameter->high <= MOST_NODES_COUNTED) {
         for (int64_t value = 1; value <= tuning->system->nodes && value <= MOST_COUNTED; value++) {
             add_integer(tuning, parameter, value);
@@ -271,11 +444,14 @@ static void add_integers(const struct tuning *tuning, const struct parameter *pa
     }
     if (from == 0) { /* it is off, so the values lie around a common one */
         from = parameter->type == PARAM_COUNT ? 1000 : SIM_SECOND;
-        add_integer(tuning, parameter, from);
     }
-    const uint32_t count = change_ladder(from, values);
-    for (uint32_t i = 0; i < count; i++) {
-        add_integer(tuning, parameter, values[i]);
+    add_around(tuning, parameter, from);
+    if (parameter == find_of_kind(tuning, TRAIT_ELECTION_TIMEOUT, NULL)) { /* too large a step has a price here */
+        add_integer(tuning, parameter, change_round(from / 10));
+        add_integer(tuning, parameter, change_round(from * 10));
+    }
+    if (is_unusual(tuning, parameter)) {
+        add_around(tuning, parameter, traits_integer(tuning->usual, parameter->name));
     }
     add_integer(tuning, parameter, 0);
 }
@@ -294,20 +470,23 @@ static void add_reals(const struct tuning *tuning, const struct parameter *param
     }
 }
 
+/* The region with most clients comes first. A new duty for some nodes is a larger change than another leader. */
 static void add_lists(const struct tuning *tuning, const struct parameter *parameter) {
+    const double least_size = parameter->type == PARAM_NODES ? CHOICE_SIZE : 1;
     const struct system_config *system = tuning->system;
     const struct network_config *network = &tuning->scenario->network;
     for (uint32_t i = 0; system->regions != NULL && i < system->nodes && i < MOST_NODES_COUNTED; i++) {
         if (system->regions[i] != CONFIG_NO_REGION) {
             const char *list = arena_format(tuning->changes->arena, "[\"%s\"]", network->regions[system->regions[i]]);
-            add_word(tuning, parameter, list, region_place(network, system->regions[i]));
+            const double size = least_size + 1.0 / (1 + region_clients(tuning->scenario, system->regions[i]));
+            add_word(tuning, parameter, list, region_place(network, system->regions[i]), size);
         }
     }
     if (parameter->type == PARAM_NODES) {
-        add_word(tuning, parameter, "all", "all");
+        add_word(tuning, parameter, "all", "all", least_size + 1);
     }
     if (is_written(tuning, parameter)) {
-        add_word(tuning, parameter, "[]", "none");
+        add_word(tuning, parameter, "[]", "none", parameter->type == PARAM_NODES ? 1 : 2);
     }
 }
 
@@ -315,7 +494,7 @@ static void add_values(const struct tuning *tuning, const struct parameter *para
     switch (parameter->type) {
     case PARAM_FLAG: {
         const char *other = *(const bool *)value_of(tuning, parameter) ? "false" : "true";
-        add_word(tuning, parameter, other, other);
+        add_word(tuning, parameter, other, other, 1);
         break;
     }
     case PARAM_CHOICE:
@@ -346,10 +525,15 @@ void changes_add_parameters(struct changes *changes, const struct scenario *scen
                             const cJSON *written) {
     assert(system < scenario->system_count && scenario->workload_count > 0);
     const struct system_config *config = &scenario->systems[system];
+    const char *no_params = arena_format(changes->arena, "systems.%s.params=null", config->name);
+    struct scenario *usual = json_get(written, "params") != NULL ? derive_from_origin(scenario, &no_params, 1) : NULL;
+    const bool has_usual =
+        usual != NULL && usual->system_count == scenario->system_count && usual->systems[system].model == config->model;
     const struct tuning tuning = {.changes = changes,
                                   .scenario = scenario,
                                   .index = system,
                                   .system = config,
+                                  .usual = has_usual ? &usual->systems[system] : config,
                                   .given = json_get(written, "params"),
                                   .product = like_product(written),
                                   .traits = {.model = config->model, .params = config->params}};
@@ -359,4 +543,6 @@ void changes_add_parameters(struct changes *changes, const struct scenario *scen
             add_values(&tuning, it);
         }
     }
+    add_defaults(&tuning);
+    scenario_free(usual);
 }

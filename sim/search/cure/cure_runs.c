@@ -3,7 +3,9 @@
 #include "sim/base/memory.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
+#include "sim/run/retrial.h"
 #include "sim/scenario/derive.h"
+#include "sim/search/cure/aim.h"
 #include "sim/search/trial/trial.h"
 
 #include <assert.h>
@@ -52,6 +54,17 @@ static double sum_missed_bounds(const struct run *run) {
     return sum;
 }
 
+/* Each part is 0 at the goal, and about 1 far from it. */
+double cure_result_miss(const struct cure_goal *goal, const struct cure_result *result) {
+    const struct findings *findings = &result->account.findings;
+    const struct run_finding *again = judge_find_again(goal, findings);
+    double miss = result->missed_bounds + result->account.cells.overall.share;
+    if (again != NULL) {
+        miss += goal->finding.most > 0 ? again->most / goal->finding.most : 1;
+    }
+    return miss + findings_count(findings, FINDING_FAILURE) + findings_count(findings, FINDING_DOUBT);
+}
+
 static int do_run(void *context, uint64_t task, struct text *out) {
     const struct batch *batch = context;
     const struct cure_run *order = &batch->runs[task];
@@ -67,6 +80,8 @@ static int do_run(void *context, uint64_t task, struct text *out) {
     struct run *run = account_execute(scenario, &options, &batch->search->goal.setting, &result->account);
     result->exists = !run->was_stopped;
     result->events = run->events;
+    result->cut_off = aim_cut_off_columns(&batch->search->goal.setting, scenario);
+    result->elections = retrial_leader_changes(run, scenario->workloads[0].target);
     result->trace_hash = run->trace_hash;
     result->missed_bounds = sum_missed_bounds(run);
     text_add_bytes(out, (const char *)result, sizeof *result);

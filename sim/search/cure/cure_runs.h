@@ -16,6 +16,8 @@ struct cure_run {
     struct cure_result {
         bool exists;
         uint64_t events, trace_hash;
+        uint32_t cut_off;     /* as aim_cut_off_columns gives it */
+        uint32_t elections;   /* after the first one, in the system that the clients call */
         double missed_bounds; /* the sum of the shares by which metrics miss their bounds */
         struct run_account account;
     } result;
@@ -24,10 +26,21 @@ struct cure_run {
 /* Fills in the results, and counts the work. */
 void cure_runs_do(struct cure_search *search, struct cure_run *runs, uint32_t count);
 
-/* cure_tests.c: lowers the judgement of a change that has helped with the scenario's own seed, if a test refutes it. */
-void cure_test_change(struct cure_search *search, struct tried_change *tried);
-void cure_test_node_down(struct cure_search *search, struct tried_change *tried); /* sets `is_fragile` */
+/* How far a run is from the goal. It only ranks changes. */
+double cure_result_miss(const struct cure_goal *goal, const struct cure_result *result);
+
+/* ---- cure_tests.c ---- */
+
+/* These lower the judgement of a change that has helped with the scenario's own seed, if a test refutes it. A request
+ * to stop leaves the change as it was. */
+void cure_screen_change(struct cure_search *search, struct tried_change *tried); /* the margin and other aims */
+void cure_test_change(struct cure_search *search, struct tried_change *tried);   /* other seeds, and a hunt */
+/* Crashes each node in turn. `change` may be NULL. */
+struct worst_node cure_find_worst_node(struct cure_search *search, const struct change *change);
 /* Runs the scenario with further seeds, and sets `test_seeds`. False: too few of them have the finding. */
 bool cure_count_seeds(struct cure_search *search);
+
+/* patience.c: fills in `search->patience`. */
+void cure_try_patience(struct cure_search *search);
 
 #endif

@@ -1,8 +1,11 @@
 #include "sim/search/cure/cure_search.h"
 
+#include "sim/account/design_facts.h"
 #include "sim/account/findings/curable.h"
 #include "sim/base/memory.h"
+#include "sim/check/progress/majority.h"
 #include "sim/host/stop.h"
+#include "sim/scenario/model_traits.h"
 #include "sim/search/cure/cure_runs.h"
 
 #include <assert.h>
@@ -10,18 +13,30 @@
 #include <stdlib.h>
 
 enum {
-    /* The budget for first runs of changes. Their tests may use as much again. */
+    /* The budget of a round, for first runs of changes. Their tests may use as much again, or twice that for the first
+       cure. */
     MOST_RUNS = 400,
     MOST_EVENTS = 15000000,
-    RUN_GROWTH = 20,                /* a changed run may have so many times the events of the scenario's own */
-    LEAST_RUN_EVENTS = 2000000,     /* and always so many */
-    MOST_FIRST_STEPS = 4,           /* after which a second change is tried */
-    MOST_TEMPTING = 2 * CURE_BATCH, /* that lack a guarantee, and run only to be shown */
+    MOST_VOTERS = 7,
+    RUN_GROWTH = 20,            /* a changed run may have so many times the events of the scenario's own */
+    LEAST_RUN_EVENTS = 2000000, /* and always so many */
+    MOST_FIRST_STEPS = 4,       /* after which a second change is tried */
+    MOST_TEMPTING = CURE_BATCH, /* that lack a guarantee, and run only to be shown */
     ARENA_BYTES = 1 << 29
 };
 
 static bool has_budget(const struct cure_search *search, uint64_t times) {
-    return search->runs < times * MOST_RUNS && search->events < times * MOST_EVENTS && stop_signal() == 0;
+    return search->runs - search->round_runs < times * MOST_RUNS &&
+           search->events - search->round_events < times * MOST_EVENTS && stop_signal() == 0;
+}
+
+static void begin_round(struct cure_search *search) {
+    search->round_runs = search->runs;
+    search->round_events = search->events;
+}
+
+bool cure_search_has_goal(const struct cure_search *search) {
+    return search->obstacle != CURE_NO_FINDING && search->obstacle != CURE_LACKS_A_RESULT;
 }
 
 bool cure_search_has_cure(const struct cure_search *search) {
@@ -38,60 +53,112 @@ static uint32_t count_lines(const char *text) {
     return count;
 }
 
-static bool is_smaller(const struct change *one, const struct change *other) {
-    return one->steps != other->steps ? one->steps < other->steps : one->size < other->size;
+/* An even number tolerates no more failures than one voter less, and many voters slow every write. */
+static bool has_sound_voters(const struct system_config *before, const struct system_config *after) {
+    const struct traits traits = {.model = after->model, .params = after->params};
+    const bool votes =
+        after->model->has_leader && (after->model->quorum_rule != NULL || traits_apply(&traits, "failover=quorum"));
+    const size_t voters = majority_rule(after).voters;
+    return !votes || voters == majority_rule(before).voters || (voters % 2 == 1 && voters > 1 && voters <= MOST_VOTERS);
 }
 
-/* The list stays sorted by size. It leaves out a change that is not valid, or that the reader says has no effect. */
-static void add_change(struct cure_search *search, const struct change *change) {
+static bool is_sound(const struct scenario *scenario, const struct scenario *changed) {
+    if (changed == NULL || changed->system_count != scenario->system_count ||
+        count_lines(changed->warnings) > count_lines(scenario->warnings)) {
+        return false;
+    }
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        if (!has_sound_voters(&scenario->systems[i], &changed->systems[i])) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* A parameter can bring more nodes with it, or need what no real system knows. */
+static void lower_rank(struct change *change, const struct system_config *before, const struct system_config *after) {
+    if (after->nodes > before->nodes && change->rank < RANK_HARDWARE) {
+        change->rank = RANK_HARDWARE;
+        change->is_likely = change->is_written;
+        change->size = 1.5 + change_distance(before->nodes, after->nodes);
+    }
+    if (needs_known_rates(after) && !needs_known_rates(before) && change->rank < RANK_OTHER) {
+        change->rank = RANK_OTHER;
+        change->size = 0;
+    }
+}
+
+/* The list stays sorted. It leaves out a change that is not valid, or that the reader says has no effect. `second` may
+ * be NULL. Both must be in the arena. */
+static void add_change(struct cure_search *search, const struct change *first, const struct change *second) {
     const struct cure_goal *goal = &search->goal;
-    struct scenario *changed = cure_search_apply(search, change, NULL, 0);
-    if (changed == NULL || count_lines(changed->warnings) > count_lines(goal->scenario->warnings)) {
+    const struct change change = second != NULL ? change_join(&search->arena, first, second) : *first;
+    struct scenario *changed = cure_search_apply(search, &change, NULL, 0);
+    if (!is_sound(goal->scenario, changed)) {
         scenario_free(changed);
         return;
     }
     struct tried_change *tried = arena_alloc(&search->arena, sizeof *tried);
-    tried->change = *change;
+    *tried = (struct tried_change){.change = change, .first = first, .second = second};
+    lower_rank(&tried->change, &goal->scenario->systems[change.system], &changed->systems[change.system]);
     tried->judgement = judge_settings(goal, changed, &tried->lacks_needed);
     scenario_free(changed);
     search->changes =
         (struct tried_change **)arena_array_reserve(&search->arena, (void *)search->changes, search->change_count,
                                                     &search->change_capacity, sizeof *search->changes);
     uint32_t at = search->change_count++;
-    for (; at > 0 && is_smaller(change, &search->changes[at - 1]->change); at--) {
+    for (; at > 0 && change_comes_before(&tried->change, &search->changes[at - 1]->change); at--) {
         search->changes[at] = search->changes[at - 1];
     }
     search->changes[at] = tried;
 }
 
+static bool may_give_guarantee(const struct change *change) {
+    return change->is_switch || change->rank == RANK_USUAL;
+}
+
+static bool is_likely(const struct change *change) {
+    return change->is_likely;
+}
+
+static bool is_likely_setting(const struct change *change) {
+    return change->is_likely && change->rank < RANK_MOVE;
+}
+
+static bool is_of_machines(const struct change *change) {
+    return change->is_likely && change->rank >= RANK_MOVE;
+}
+
+static bool is_of_devices(const struct change *change) {
+    return change->needs != NULL;
+}
+
+static bool is_any(const struct change *change) {
+    (void)change;
+    return true;
+}
+
+static bool is_pair(const struct change *change) {
+    return change->steps > 1;
+}
+
 /* Adds the changes of the scenario itself, or with `first` those that can follow it. */
-static void add_changes(struct cure_search *search, const struct change *first) {
+static void add_changes(struct cure_search *search, const struct change *first,
+                        bool (*is_wanted)(const struct change *)) {
     struct scenario *scenario = cure_search_apply(search, first, NULL, 0);
     struct changes changes = {.arena = &search->arena};
     changes_add_all(&changes, scenario);
-    for (const struct change *it = changes.items; it < changes.items + changes.count; it++) {
+    for (const struct change *it = changes.items; it < changes.items + changes.count && stop_signal() == 0; it++) {
         if (first == NULL) {
-            add_change(search, it);
-        } else if (it->is_likely && !change_overlaps(first, it)) {
-            const struct change both = change_join(&search->arena, first, it);
-            add_change(search, &both);
+            add_change(search, it, NULL);
+        } else if (is_wanted(it) && !change_overlaps(first, it)) {
+            add_change(search, first, it);
         }
     }
     scenario_free(scenario);
 }
 
 /* ---- First runs ---- */
-
-/* Each part is 0 at the goal, and about 1 far from it. */
-static double find_miss(const struct cure_goal *goal, const struct cure_result *result) {
-    const struct findings *findings = &result->account.findings;
-    const struct run_finding *again = judge_find_again(goal, findings);
-    double miss = result->missed_bounds + result->account.cells.overall.share;
-    if (again != NULL) {
-        miss += goal->finding.most > 0 ? again->most / goal->finding.most : 1;
-    }
-    return miss + findings_count(findings, FINDING_FAILURE) + findings_count(findings, FINDING_DOUBT);
-}
 
 static void run_batch(struct cure_search *search, struct tried_change **batch, uint32_t count) {
     struct cure_run *runs = memory_new(count, sizeof *runs);
@@ -101,21 +168,29 @@ static void run_batch(struct cure_search *search, struct tried_change **batch, u
     cure_runs_do(search, runs, count);
     for (uint32_t i = 0; i < count; i++) {
         const struct cure_result *result = &runs[i].result;
+        if (!result->exists && stop_signal() != 0) {
+            continue;
+        }
         struct judgement judgement = {.effect = CHANGE_USELESS};
         batch[i]->miss = (double)INFINITY;
         if (result->exists) {
             judgement = judge_run(&search->goal, &result->account, true);
         }
         if (result->exists && batch[i]->judgement.effect > CHANGE_FALSE) {
-            batch[i]->miss = find_miss(&search->goal, result);
+            batch[i]->miss = cure_result_miss(&search->goal, result);
         }
         if (judgement.effect < batch[i]->judgement.effect) {
             batch[i]->judgement = judgement;
         }
         batch[i]->has_run = true;
         batch[i]->trace_hash = result->trace_hash;
+        for (uint32_t k = 0; k < CHOICE_MOST_REGIONS * ACCESS_COUNT; k++) {
+            const uint32_t region = k / ACCESS_COUNT, access = k % ACCESS_COUNT;
+            batch[i]->medians_s[region][access] =
+                result->account.cells.periods[NORMAL_PERIOD].cells[region][access].median_s;
+        }
+        search->tried++;
     }
-    search->tried += count;
     free(runs);
 }
 
@@ -129,20 +204,63 @@ static bool has_its_like(const struct tried_change *const *list, uint32_t count,
     return false;
 }
 
-/* Tests the smallest changes with this effect so far, and offers those that keep it, until there are `most` offers. */
+static bool has_set(const struct change *change, const char *set) {
+    for (uint32_t i = 0; i < change->set_count; i++) {
+        if (text_is_same(change->sets[i], set)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether an offer before it is the same idea, or a part of it. */
+static bool is_needless(const struct cure_search *search, const struct tried_change *tried) {
+    for (uint32_t i = 0; i < search->offer_count; i++) {
+        const struct change *offer = &search->offers[i]->change;
+        bool is_part = true;
+        for (uint32_t k = 0; k < offer->set_count; k++) {
+            is_part = is_part && has_set(&tried->change, offer->sets[k]);
+        }
+        if ((is_part || has_its_like(&search->offers[i], 1, tried)) &&
+            (tried->has_run || !change_comes_before(&tried->change, offer))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_fragile(const struct tried_change *tried) {
+    return tried->worst_node.unserved[ACCESS_READ] != 0 || tried->worst_node.unserved[ACCESS_WRITE] != 0;
+}
+
+/* The cheapest tests come first. Those of one change are not cut short by the budget. */
+static void run_tests(struct cure_search *search, struct tried_change *tried, bool may_be_fragile) {
+    const enum change_effect effect = tried->judgement.effect;
+    if (!tried->is_screened) {
+        cure_screen_change(search, tried);
+    }
+    if (tried->judgement.effect != effect) {
+        return;
+    }
+    if (tried->worst_node.name == NULL) {
+        tried->worst_node = cure_find_worst_node(search, &tried->change);
+    }
+    if (may_be_fragile || !is_fragile(tried)) {
+        cure_test_change(search, tried);
+    }
+}
+
+/* Tests the first changes with this effect so far, and offers those that keep it, until there are `most` offers. */
 static void add_offers(struct cure_search *search, enum change_effect effect, bool are_fragile, uint32_t most) {
     for (uint32_t i = 0; i < search->change_count && search->offer_count < most; i++) {
         struct tried_change *it = search->changes[i];
-        if (!it->has_run || it->judgement.effect != effect || has_its_like(search->offers, search->offer_count, it)) {
+        if (!it->has_run || it->judgement.effect != effect || is_needless(search, it)) {
             continue;
         }
-        if (!it->has_lost_node && has_budget(search, 2)) {
-            cure_test_node_down(search, it);
+        if (!it->is_tested && has_budget(search, search->offer_count == 0 ? 3 : 2)) {
+            run_tests(search, it, are_fragile);
         }
-        if (it->is_fragile == are_fragile && !it->is_tested && has_budget(search, 2)) {
-            cure_test_change(search, it);
-        }
-        if (it->is_fragile == are_fragile && it->is_tested && it->judgement.effect == effect) {
+        if (is_fragile(it) == are_fragile && it->is_tested && it->judgement.effect == effect) {
             search->offers[search->offer_count++] = it;
         }
     }
@@ -154,6 +272,16 @@ static void add_fragile_offers(struct cure_search *search, enum change_effect ef
     add_offers(search, effect, true, count > 0 && count < CURES_MOST ? count + 1 : CURES_MOST);
 }
 
+/* If a usual value cures, the scenario's own settings were the cause. Only these are still of interest, and slow
+ * devices. */
+static bool is_too_late(const struct cure_search *search, const struct change *change) {
+    if (search->offer_count == 0 || change_comes_before(change, &search->offers[0]->change)) {
+        return false;
+    }
+    const bool is_of_interest = change->is_written || change->rank <= RANK_WRITTEN || is_of_devices(change);
+    return search->offer_count == CURES_MOST || (search->offers[0]->change.rank == RANK_USUAL && !is_of_interest);
+}
+
 /* An unlikely parameter is dropped once two of its values have changed nothing at all. */
 static bool is_worth_a_run(const struct cure_search *search, const struct tried_change *tried) {
     uint32_t idle = 0;
@@ -161,19 +289,21 @@ static bool is_worth_a_run(const struct cure_search *search, const struct tried_
         const struct tried_change *it = search->changes[i];
         idle += it->trace_hash == search->trace_hash && text_is_same(it->change.family, tried->change.family);
     }
-    return !tried->has_run && !tried->lacks_needed && idle < 2 &&
-           !has_its_like(search->offers, search->offer_count, tried);
+    return !tried->has_run && !tried->lacks_needed && idle < 2 && !is_too_late(search, &tried->change) &&
+           !is_needless(search, tried);
 }
 
-/* Runs the changes that are left, the smallest first, until there are enough cures. */
-static void try_changes(struct cure_search *search, bool only_likely) {
+/* Runs the wanted changes that are left, in their order, until there are enough cures. */
+static void try_changes(struct cure_search *search, bool (*is_wanted)(const struct change *)) {
     uint32_t next = 0;
-    while (next < search->change_count && search->offer_count < CURES_MOST && has_budget(search, 1)) {
+    search->offer_count = 0;
+    add_offers(search, CHANGE_CURES, false, CURES_MOST);
+    while (next < search->change_count && has_budget(search, 1)) {
         struct tried_change *batch[CURE_BATCH];
         uint32_t count = 0;
         for (; next < search->change_count && count < CURE_BATCH; next++) {
             struct tried_change *it = search->changes[next];
-            if ((it->change.is_likely || !only_likely) && is_worth_a_run(search, it)) {
+            if (is_wanted(&it->change) && is_worth_a_run(search, it)) {
                 batch[count++] = it;
             }
         }
@@ -182,6 +312,22 @@ static void try_changes(struct cure_search *search, bool only_likely) {
         add_offers(search, CHANGE_CURES, false, CURES_MOST);
     }
     add_fragile_offers(search, CHANGE_CURES);
+}
+
+/* Machines get a budget of their own, so that many useless settings of a long run cannot hide them. Beside two settings
+ * that cure, only a slow device is still worth knowing. */
+static void try_single_changes(struct cure_search *search) {
+    try_changes(search, is_likely_setting);
+    if (search->obstacle == CURE_PARTITION) {
+        return;
+    }
+    if (search->offer_count == 0) {
+        begin_round(search);
+    }
+    try_changes(search, search->offer_count > 1 ? is_of_devices : is_of_machines);
+    if (search->offer_count == 0 || search->offers[0]->change.rank >= RANK_HARDWARE) {
+        try_changes(search, is_any);
+    }
 }
 
 /* ---- Second changes ---- */
@@ -205,28 +351,52 @@ static void add_pairs_for_guarantee(struct cure_search *search) {
     struct changes firsts = {.arena = &search->arena};
     for (uint32_t i = 0; i < search->change_count; i++) {
         const struct change *it = &search->changes[i]->change;
-        if (search->changes[i]->lacks_needed && it->is_likely && it->size <= 1 && !it->is_of_clients) {
+        if (search->changes[i]->lacks_needed && it->is_likely && may_give_guarantee(it)) {
             changes_add(&firsts, it);
         }
     }
     for (uint32_t i = 0; i < firsts.count; i++) {
-        add_changes(search, &firsts.items[i]);
+        add_changes(search, &firsts.items[i], may_give_guarantee);
+    }
+}
+
+/* The first change of a pair was the best of its family. Beside the second one, a smaller one may be enough. */
+static void add_smaller_pairs(struct cure_search *search, const struct tried_change *pair) {
+    struct changes seconds = {.arena = &search->arena};
+    for (uint32_t i = 0; i < search->change_count; i++) {
+        const struct tried_change *it = search->changes[i];
+        if (it->first == pair->first && text_is_same(it->change.family, pair->change.family)) {
+            changes_add(&seconds, it->second);
+        }
+    }
+    for (uint32_t i = 0; !is_pair(&search->changes[i]->change); i++) {
+        const struct change *it = &search->changes[i]->change;
+        const bool is_smaller = text_is_same(it->family, pair->first->family) && change_comes_before(it, pair->first);
+        for (uint32_t k = 0; k < seconds.count && is_smaller; k++) {
+            if (!change_overlaps(it, &seconds.items[k])) {
+                add_change(search, it, &seconds.items[k]);
+            }
+        }
     }
 }
 
 static void try_second_changes(struct cure_search *search) {
     const struct tried_change *firsts[MOST_FIRST_STEPS];
-    if (search->tried == 0) {
+    if (judge_needed_guarantees(&search->goal).text[0] != '\0') {
         add_pairs_for_guarantee(search);
-        try_changes(search, false);
+        try_changes(search, is_pair);
     }
     for (uint32_t i = 0; i < MOST_FIRST_STEPS && search->offer_count == 0 && has_budget(search, 1); i++) {
         firsts[i] = find_best_first(search, firsts, i);
         if (firsts[i] == NULL) {
             return;
         }
-        add_changes(search, &firsts[i]->change);
-        try_changes(search, false);
+        add_changes(search, &firsts[i]->change, is_likely);
+        try_changes(search, is_pair);
+    }
+    if (search->offer_count > 0 && is_pair(&search->offers[0]->change)) {
+        add_smaller_pairs(search, search->offers[0]);
+        try_changes(search, is_pair);
     }
 }
 
@@ -244,16 +414,47 @@ static void run_tempting(struct cure_search *search) {
     run_batch(search, batch, count);
 }
 
+/* In one region, a local quorum is a quorum, although the model guarantees nothing for it. */
+static bool is_same_run(const struct cure_search *search, const struct tried_change *tried) {
+    for (uint32_t i = 0; i < search->offer_count; i++) {
+        if (search->offers[i]->trace_hash == tried->trace_hash) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void add_false_cures(struct cure_search *search, bool are_written) {
     for (uint32_t i = 0; i < search->change_count && search->false_count < CURE_MOST_FALSE; i++) {
         const struct tried_change *it = search->changes[i];
         const bool is_false = it->judgement.effect == CHANGE_FALSE ||
                               (it->judgement.effect == CHANGE_TRADE && cure_search_has_cure(search));
-        if (it->has_run && is_false && it->change.is_written == are_written &&
+        const bool is_obvious = !is_pair(&it->change) || has_its_like(search->offers, search->offer_count, it);
+        if (it->has_run && is_false && is_obvious && it->change.is_written == are_written && !is_same_run(search, it) &&
             !has_its_like(search->false_cures, search->false_count, it)) {
             search->false_cures[search->false_count++] = it;
         }
     }
+}
+
+const struct tried_change *cure_search_too_small(const struct cure_search *search, const struct tried_change *offer) {
+    const struct tried_change *last = NULL;
+    for (uint32_t i = 0; search->changes[i] != offer; i++) {
+        if (text_is_same(search->changes[i]->change.family, offer->change.family)) {
+            last = search->changes[i];
+        }
+    }
+    return last != NULL && last->has_run && last->judgement.effect < CHANGE_TRADE ? last : NULL;
+}
+
+static const struct tried_change *find_untested(const struct cure_search *search) {
+    for (uint32_t i = 0; i < search->change_count; i++) {
+        const struct tried_change *it = search->changes[i];
+        if (it->has_run && !it->is_tested && it->judgement.effect == CHANGE_CURES && !is_needless(search, it)) {
+            return it;
+        }
+    }
+    return NULL;
 }
 
 /* ---- The search ---- */
@@ -265,6 +466,8 @@ static enum cure_obstacle find_goal(struct cure_search *search) {
     cure_runs_do(search, own, 1);
     const bool has_result = own->result.exists;
     goal->account = own->result.account;
+    goal->cut_off = own->result.cut_off;
+    search->elections = own->result.elections;
     search->trace_hash = own->result.trace_hash;
     search->most_run_events = RUN_GROWTH * own->result.events + LEAST_RUN_EVENTS;
     free(own);
@@ -274,34 +477,27 @@ static enum cure_obstacle find_goal(struct cure_search *search) {
     }
     goal->finding = *finding;
     goal->is_named = search->finding_name != NULL;
-    const bool is_common = cure_count_seeds(search);
     const struct check *rule = curable_broken_rule(goal->scenario, &goal->account.findings);
     if (rule != NULL && finding->kind == FINDING_VIOLATED) {
         search->broken_rule = rule->name;
         return CURE_BROKEN_RULE;
     }
-    if (!is_common) {
-        return CURE_TOO_RARE;
-    }
     return curable_is_beyond_any_design(goal->scenario, finding) ? CURE_PARTITION : CURE_NO_OBSTACLE;
 }
 
-void cure_search_run(struct cure_search *search, const struct scenario *scenario) {
+void cure_search_begin(struct cure_search *search, const struct scenario *scenario) {
     assert(curable_scenario(scenario) && scenario->origin.text != NULL);
     arena_init(&search->arena, "the search for a cure", ARENA_BYTES);
     search->goal.scenario = scenario;
     choice_setting_add(&search->goal.setting, scenario);
     graph_of(&scenario->graph); /* all workers inherit it */
     search->obstacle = find_goal(search);
-    if (search->obstacle != CURE_NO_OBSTACLE && search->obstacle != CURE_PARTITION) {
-        return;
-    }
-    search->node_down = node_down_write(&search->arena, scenario);
-    add_changes(search, NULL);
-    try_changes(search, true);
-    if (search->offer_count == 0 && search->obstacle == CURE_NO_OBSTACLE) {
-        try_changes(search, false);
-    }
+}
+
+static void find_offers(struct cure_search *search) {
+    add_changes(search, NULL, is_any);
+    begin_round(search);
+    try_single_changes(search);
     if (search->offer_count == 0 && search->obstacle == CURE_NO_OBSTACLE) {
         try_second_changes(search);
     }
@@ -312,10 +508,26 @@ void cure_search_run(struct cure_search *search, const struct scenario *scenario
         search->obstacle = CURE_OUT_OF_BUDGET;
     }
     if (search->offer_count == 0) {
+        begin_round(search);
         add_offers(search, CHANGE_TRADE, false, CURES_MOST);
         add_fragile_offers(search, CHANGE_TRADE);
     }
-    run_tempting(search);
+}
+
+void cure_search_run(struct cure_search *search) {
+    if (cure_search_has_goal(search) && !cure_count_seeds(search) && search->obstacle == CURE_NO_OBSTACLE) {
+        search->obstacle = CURE_TOO_RARE;
+    }
+    if (search->obstacle == CURE_NO_OBSTACLE || search->obstacle == CURE_PARTITION) {
+        find_offers(search);
+        cure_try_patience(search);
+        run_tempting(search);
+    }
+    if (search->offer_count > 0) {
+        search->worst_node = cure_find_worst_node(search, NULL);
+    }
+    search->is_stopped = stop_signal() != 0;
+    search->untested = search->is_stopped ? find_untested(search) : NULL;
     add_false_cures(search, true); /* people first try the settings that they know */
     add_false_cures(search, false);
 }

@@ -2,10 +2,12 @@
 #include "sim/search/cure/cure_runs.h"
 
 #include "sim/base/memory.h"
+#include "sim/host/stop.h"
 #include "sim/search/cure/aim.h"
 #include "sim/search/hunt/hunt.h"
 
 #include <inttypes.h>
+#include <math.h>
 #include <stdlib.h>
 
 enum {
@@ -13,7 +15,8 @@ enum {
     TELLING_SEEDS = 6,
     MOST_SEEDS = 100,
     FIRST_SEEDS = 3,
-    MOST_AIMS = CURE_BATCH
+    MOST_AIMS = 16,
+    MOST_CRASHED = 7
 };
 
 static struct cure_run *new_runs(void) {
@@ -83,38 +86,48 @@ static void test_margin(struct cure_search *search, struct tried_change *tried, 
     scenario_free(halved);
 }
 
-/* Under no aim may the change have the finding, if the system as it is does not. */
-static void test_aims(struct cure_search *search, struct tried_change *tried, const struct scenario *changed,
-                      struct cure_run *runs) {
-    const struct scenario *scenario = search->goal.scenario;
-    const char *aims[MOST_AIMS];
+/* Returns their number. The faults may name the nodes of any system. */
+static uint32_t list_aims(struct cure_search *search, const struct scenario *changed, struct aimed_faults *aims) {
     uint32_t count = 0;
-    for (uint32_t shift = 0; shift < changed->systems[tried->change.system].nodes && count < MOST_AIMS; shift++) {
-        aims[count] = aim_faults(&search->arena, scenario, changed, tried->change.system, shift);
-        bool is_new = aims[count] != NULL;
-        for (uint32_t i = 0; i < count && is_new; i++) {
-            is_new = !text_is_same(aims[i], aims[count]);
+    for (uint32_t system = 0; system < changed->system_count && changed->fault_count > 0; system++) {
+        for (uint32_t shift = 0; shift < changed->systems[system].nodes && count < MOST_AIMS; shift++) {
+            aims[count] = aim_faults(&search->arena, search->goal.scenario, changed, system, shift);
+            bool is_new = aims[count].set != NULL;
+            for (uint32_t i = 0; i < count && is_new; i++) {
+                is_new = !text_is_same(aims[i].set, aims[count].set);
+            }
+            count += is_new;
         }
-        if (is_new) {
-            runs[count] = (struct cure_run){&tried->change, &aims[count], 1, scenario->seed, {0}};
-            count++;
-        }
+    }
+    return count;
+}
+
+/* The worst aim counts. */
+static void test_aims(struct cure_search *search, struct tried_change *tried) {
+    struct scenario *changed = cure_search_apply(search, &tried->change, NULL, 0);
+    struct cure_run *runs = memory_new(MOST_AIMS, sizeof *runs);
+    struct aimed_faults aims[MOST_AIMS];
+    const uint32_t count = list_aims(search, changed, aims);
+    for (uint32_t i = 0; i < count; i++) {
+        runs[i] = (struct cure_run){&tried->change, &aims[i].set, 1, search->goal.scenario->seed, {0}};
     }
     cure_runs_do(search, runs, count);
-    for (uint32_t i = 0; i < count && tried->judgement.effect == CHANGE_CURES; i++) {
-        tried->aims += runs[i].result.exists;
-        if (find_again(search, &runs[i]) == NULL) {
-            continue;
-        }
-        const struct phrase words = finding_words(find_again(search, &runs[i]));
-        runs[i] = (struct cure_run){NULL, &aims[i], 1, scenario->seed, {0}};
-        cure_runs_do(search, &runs[i], 1);
-        if (find_again(search, &runs[i]) == NULL) {
+    for (uint32_t i = 0; i < count; i++) {
+        const struct cure_result *result = &runs[i].result;
+        const struct run_finding *left =
+            result->exists ? judge_aimed_run(&search->goal, &result->account, result->cut_off) : NULL;
+        const double miss = cure_result_miss(&search->goal, result);
+        tried->aims += result->exists && left == NULL;
+        if (left != NULL && (tried->judgement.effect == CHANGE_CURES || miss > tried->miss)) {
+            tried->miss = miss;
             tried->judgement = (struct judgement){
-                .effect = CHANGE_FALSE,
-                .reason = phrase_of("it only dodges the faults. Aimed at other nodes: %s", words.text)};
+                CHANGE_TRADE,
+                phrase_of("it only dodges the faults. Aimed at %s: %s", aims[i].words, finding_words(left).text),
+                FINDING_KINDS};
         }
     }
+    free(runs);
+    scenario_free(changed);
 }
 
 static void test_seeds(struct cure_search *search, struct tried_change *tried, struct cure_run *runs) {
@@ -151,33 +164,84 @@ static void test_by_hunt(struct cure_search *search, struct tried_change *tried,
     free(result);
 }
 
-void cure_test_node_down(struct cure_search *search, struct tried_change *tried) {
-    const struct node_down *down = &search->node_down;
-    tried->has_lost_node = true;
-    if (down->period == 0) {
-        return;
+void cure_screen_change(struct cure_search *search, struct tried_change *tried) {
+    struct tried_change screened = *tried;
+    struct cure_run *runs = new_runs();
+    screened.is_screened = true;
+    test_margin(search, &screened, runs);
+    if (screened.judgement.effect == CHANGE_CURES) {
+        test_aims(search, &screened);
     }
-    struct cure_run *run = new_runs();
-    *run = (struct cure_run){&tried->change, down->sets, NODE_DOWN_SETS, search->goal.scenario->seed, {0}};
-    cure_runs_do(search, run, 1);
-    tried->is_fragile =
-        !run->result.exists || !judge_serves_all(&search->goal, &run->result.account.cells, down->period);
-    free(run);
+    if (stop_signal() == 0) {
+        *tried = screened;
+    }
+    free(runs);
 }
 
-/* The cheapest tests come first. */
 void cure_test_change(struct cure_search *search, struct tried_change *tried) {
+    struct tried_change tested = *tried;
     struct scenario *changed = cure_search_apply(search, &tried->change, NULL, 0);
     struct cure_run *runs = new_runs();
-    tried->is_tested = true;
-    test_margin(search, tried, runs);
-    if (tried->judgement.effect == CHANGE_CURES) {
-        test_aims(search, tried, changed, runs);
+    tested.is_tested = true;
+    test_seeds(search, &tested, runs);
+    if (tested.judgement.effect == CHANGE_CURES && judge_needed_guarantees(&search->goal).text[0] != '\0') {
+        test_by_hunt(search, &tested, changed);
     }
-    test_seeds(search, tried, runs);
-    if (tried->judgement.effect == CHANGE_CURES && judge_needed_guarantees(&search->goal).text[0] != '\0') {
-        test_by_hunt(search, tried, changed);
+    if (stop_signal() == 0) {
+        *tried = tested;
     }
     free(runs);
     scenario_free(changed);
+}
+
+/* ---- The worst node ---- */
+
+/* The mean latency, s. A failure counts as a long wait, and one after the failover as a much longer one. */
+static double measure_harm(const struct cure_goal *goal, const struct period_cells *cells) {
+    const double failure_s = 10, lasting_s = 1000;
+    double sum_s = 0, asked = 0;
+    for (uint32_t i = 0; i < goal->setting.region_count * ACCESS_COUNT; i++) {
+        const struct cell *cell = &cells->cells[i / ACCESS_COUNT][i % ACCESS_COUNT];
+        sum_s += failure_s * cell->failed + lasting_s * cell->settled_failed;
+        sum_s += isnan(cell->mean_s) ? 0 : cell->mean_s * (cell->asked - cell->failed);
+        asked += cell->asked;
+    }
+    return asked > 0 ? sum_s / asked : 0;
+}
+
+/* The leader comes first and wins a tie, because its number differs between seeds. */
+struct worst_node cure_find_worst_node(struct cure_search *search, const struct change *change) {
+    struct scenario *changed = cure_search_apply(search, change, NULL, 0);
+    const struct system_config *system = node_down_system(changed);
+    const uint32_t nodes = system->nodes < MOST_CRASHED ? system->nodes : MOST_CRASHED;
+    struct cure_run *runs = memory_new(1 + MOST_CRASHED, sizeof *runs);
+    struct node_down downs[1 + MOST_CRASHED];
+    const char *names[1 + MOST_CRASHED] = {NULL};
+    uint32_t count = 0;
+    for (uint32_t i = system->model->has_leader ? 0 : 1; i <= nodes; i++) {
+        names[count] = i == 0 ? arena_format(&search->arena, "%s/leader", system->name)
+                              : arena_format(&search->arena, "%s/%u", system->name, i * system->nodes / nodes);
+        downs[count] = node_down_alone(&search->arena, changed, names[count]);
+        if (downs[count].period == 0) {
+            break;
+        }
+        runs[count] = (struct cure_run){change, downs[count].sets, NODE_DOWN_SETS, search->goal.scenario->seed, {0}};
+        count++;
+    }
+    cure_runs_do(search, runs, count);
+    struct worst_node worst = {.name = names[0]};
+    double most = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        const struct period_cells *cells = &runs[i].result.account.cells.periods[downs[i].period];
+        const double harm = measure_harm(&search->goal, cells);
+        if (harm > most) {
+            most = harm;
+            worst = (struct worst_node){names[i],
+                                        {judge_unserved(&search->goal, cells, ACCESS_READ),
+                                         judge_unserved(&search->goal, cells, ACCESS_WRITE)}};
+        }
+    }
+    free(runs);
+    scenario_free(changed);
+    return worst;
 }

@@ -3,7 +3,10 @@
 #include "sim/account/findings/curable.h"
 #include "sim/check/progress/majority.h"
 #include "sim/run/claimed.h"
+#include "sim/scenario/model_traits.h"
 
+#define LEAST_LOAD 0.25       /* of the requests of the scenario's own run; with fewer, a run shows nothing */
+#define MANY_REQUESTS 20      /* so many do not vanish by chance */
 #define SETTLED_FAILURES 0.05 /* of a served region's requests, once the failover is over */
 
 static const struct judgement cured = {.effect = CHANGE_CURES, .kind = FINDING_KINDS};
@@ -69,6 +72,14 @@ static bool is_lost(const struct scenario *scenario, const struct scenario *chan
     return claimed_holds(scenario, check->name) && !claimed_holds(changed, check->name);
 }
 
+/* `copies` 0 stands for the nodes beyond a majority. */
+static bool waits_for_copies(const struct system_config *system) {
+    const struct traits traits = {.model = system->model, .params = system->params};
+    const bool has_no_minority = system->nodes <= 2 && traits_apply(&traits, "replication=semi_sync copies=0");
+    const bool gives_up = traits_integer(system, "semi_sync_timeout") > 0;
+    return system->model->has_leader && !has_no_minority && !gives_up && traits_have(&traits, TRAIT_QUORUM);
+}
+
 struct judgement judge_settings(const struct cure_goal *goal, const struct scenario *changed, bool *lacks_needed) {
     struct judgement judgement = cured;
     *lacks_needed = false;
@@ -96,6 +107,12 @@ struct judgement judge_settings(const struct cure_goal *goal, const struct scena
             judgement.reason = phrase_of("the model no longer guarantees %s", check->name);
         }
     }
+    for (uint32_t i = 0; i < changed->system_count && judgement.effect == CHANGE_CURES; i++) {
+        if (waits_for_copies(&goal->scenario->systems[i]) && !waits_for_copies(&changed->systems[i])) {
+            judgement.effect = CHANGE_TRADE;
+            judgement.reason = phrase_of("a write can be acknowledged without a second copy");
+        }
+    }
     return judgement;
 }
 
@@ -109,15 +126,12 @@ static bool is_served_in_the_end(const struct cell *cell) {
     return cell->settled_failed <= SETTLED_FAILURES * cell->settled_asked;
 }
 
-bool judge_serves_all(const struct cure_goal *goal, const struct run_cells *cells, uint32_t period) {
+uint32_t judge_unserved(const struct cure_goal *goal, const struct period_cells *cells, int access) {
+    uint32_t columns = 0;
     for (uint32_t region = 0; region < goal->setting.region_count; region++) {
-        for (int access = 0; access < ACCESS_COUNT; access++) {
-            if (!is_served_in_the_end(&cells->periods[period].cells[region][access])) {
-                return false;
-            }
-        }
+        columns |= (uint32_t)!is_served_in_the_end(&cells->cells[region][access]) << region;
     }
-    return true;
+    return columns;
 }
 
 /* Fewer failures can change the name of a finding, although the same clients still lack service. An outage is over if
@@ -145,7 +159,7 @@ static bool still_denies_service(const struct cure_goal *goal, const struct run_
 static bool fails_connected_clients(const struct cure_goal *goal, const struct period_cells *cells) {
     for (uint32_t region = 0; region < goal->setting.region_count; region++) {
         for (int access = 0; access < ACCESS_COUNT; access++) {
-            if (cells->cells[region][access].is_cut_off && !goal->setting.regions[region].is_cut_off) {
+            if (cells->cells[region][access].is_cut_off && (goal->cut_off >> region & 1) == 0) {
                 return true;
             }
         }
@@ -219,13 +233,29 @@ static bool is_of_regions(enum finding_kind kind) {
            kind == FINDING_SINGLE_POINT;
 }
 
-/* A fault that hits nothing, and a timeout that a round trip can outlast, are no cure either. */
+/* A fault that hits nothing, a timeout that a round trip can outlast, and a limit that only seems to hold are no cure
+ * either. */
 static bool spoils_cure(const struct cure_goal *goal, const struct run_finding *finding) {
     const bool is_old = judge_find_alike(&goal->account.findings, finding) != NULL;
-    if (finding->kind == FINDING_IDLE_FAULT || finding->kind == FINDING_SHORT_TIMEOUT) {
+    if (finding->kind == FINDING_IDLE_FAULT || finding->kind == FINDING_SHORT_TIMEOUT ||
+        finding->kind == FINDING_MISLEADING_LIMIT) {
         return !is_old;
     }
     return is_serious(finding) && !(is_old && goal->is_named);
+}
+
+/* Clients start when the system is ready. If that is late, they miss a fault or most of the run. */
+static bool misses_load(const struct run_cells *before, const struct run_cells *after) {
+    double asked_before = 0, asked_after = 0;
+    for (uint32_t i = 0; i < after->period_count; i++) {
+        const double usual = cells_total(&before->periods[i]).asked, asked = cells_total(&after->periods[i]).asked;
+        if (after->periods[i].has_happened && asked == 0 && usual >= MANY_REQUESTS) {
+            return true;
+        }
+        asked_before += usual;
+        asked_after += asked;
+    }
+    return asked_after < LEAST_LOAD * asked_before;
 }
 
 struct judgement judge_run(const struct cure_goal *goal, const struct run_account *account, bool is_own_seed) {
@@ -240,6 +270,9 @@ struct judgement judge_run(const struct cure_goal *goal, const struct run_accoun
         return (struct judgement){.effect = CHANGE_USELESS,
                                   .reason = phrase_of("some of the same requests still fail")};
     }
+    if (misses_load(&goal->account.cells, &account->cells)) {
+        return (struct judgement){.effect = CHANGE_USELESS, .reason = phrase_of("the system is ready too late")};
+    }
     struct judgement judgement = has_moved ? judge_by(CHANGE_TRADE, again) : cured;
     for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
         if (spoils_cure(goal, it)) {
@@ -252,4 +285,52 @@ struct judgement judge_run(const struct cure_goal *goal, const struct run_accoun
         }
     }
     return judgement;
+}
+
+/* ---- Faults that are aimed elsewhere ---- */
+
+static uint32_t find_unserved(const struct cure_goal *goal, const struct period_cells *cells) {
+    return judge_unserved(goal, cells, ACCESS_READ) | judge_unserved(goal, cells, ACCESS_WRITE);
+}
+
+/* Whether the finding to cure is about the very clients who are cut off. Then a cure has to serve such clients. */
+static bool is_for_cut_off_clients(const struct cure_goal *goal) {
+    const uint32_t unserved = find_unserved(goal, &goal->account.cells.periods[goal->finding.period]);
+    return is_of_regions(goal->finding.kind) && (unserved & goal->cut_off) != 0;
+}
+
+static bool fails_many(const struct cure_goal *goal, const struct period_cells *cells, uint32_t columns) {
+    for (uint32_t region = 0; region < goal->setting.region_count; region++) {
+        const struct cell sum = cells_sum(cells, columns & 1u << region, OUTAGE_OF_ALL);
+        if (cell_failed_share(&sum) > MANY_FAILURES) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const struct run_finding *judge_aimed_run(const struct cure_goal *goal, const struct run_account *account,
+                                          uint32_t cut_off) {
+    const struct findings *findings = &account->findings;
+    const struct run_finding *again = judge_find_again(goal, findings);
+    const enum finding_kind kind = goal->finding.kind;
+    const uint32_t counted = is_for_cut_off_clients(goal) ? UINT32_MAX : ~cut_off;
+    /* A metric cannot leave out clients, so the service of the others stands in for it. */
+    const bool counts_cut_off = again != NULL && kind == FINDING_VIOLATED && (cut_off & ~goal->cut_off) != 0 &&
+                                judge_needed_guarantees(goal).text[0] == '\0';
+    if (!finding_kinds[kind].denies_service && !counts_cut_off) {
+        return again;
+    }
+    for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
+        if (!finding_kinds[it->kind].denies_service || (it->period != goal->finding.period && !counts_cut_off)) {
+            continue;
+        }
+        const struct period_cells *cells = &account->cells.periods[it->period];
+        const bool stays = it == again && (counted == UINT32_MAX ||
+                                           (kind == FINDING_REQUESTS_FAIL && fails_many(goal, cells, counted)));
+        if (stays || it->kind == FINDING_OUTAGE || (find_unserved(goal, cells) & counted) != 0) {
+            return it;
+        }
+    }
+    return NULL;
 }

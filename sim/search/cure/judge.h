@@ -8,7 +8,7 @@
 enum change_effect {
     CHANGE_USELESS, /* the finding stays */
     CHANGE_FALSE,   /* the finding is gone from a run, but that does not last, or the run fails in another way */
-    CHANGE_TRADE,   /* it is gone, but other clients get it, or a guarantee or the tolerance of a place is lost */
+    CHANGE_TRADE,   /* it is gone, but other clients or other aims of the faults get it, or something is given up */
     CHANGE_CURES
 };
 
@@ -23,6 +23,7 @@ struct cure_goal {
     struct choice_setting setting;
     struct run_account account; /* of the scenario's own seed */
     struct run_finding finding; /* to cure */
+    uint32_t cut_off;           /* a bit for each column whose clients the scenario's partitions cut off */
     bool is_named;              /* by the user, so the other failures of that run may stay */
 };
 
@@ -32,8 +33,11 @@ struct phrase judge_needed_guarantees(const struct cure_goal *goal);
 /* By the models' guarantees and voters alone. `lacks_needed` is set if it has not all that a cure needs. */
 struct judgement judge_settings(const struct cure_goal *goal, const struct scenario *changed, bool *lacks_needed);
 struct judgement judge_run(const struct cure_goal *goal, const struct run_account *account, bool is_own_seed);
-/* Whether every region is served in the second half of a period, when a failover is over. */
-bool judge_serves_all(const struct cure_goal *goal, const struct run_cells *cells, uint32_t period);
+/* For a run whose faults are aimed elsewhere, and cut off these columns. Returns what is still wrong; NULL: nothing. */
+const struct run_finding *judge_aimed_run(const struct cure_goal *goal, const struct run_account *account,
+                                          uint32_t cut_off);
+/* A bit for each column that does not get these requests served in the second half of a period, after a failover. */
+uint32_t judge_unserved(const struct cure_goal *goal, const struct period_cells *cells, int access);
 /* The same kind of finding in the same period, and for a violation the same check; NULL: there is none. */
 const struct run_finding *judge_find_alike(const struct findings *findings, const struct run_finding *finding);
 /* The finding, or the same about other clients; NULL: the run has neither. */

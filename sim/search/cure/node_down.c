@@ -1,23 +1,26 @@
 #include "sim/search/cure/node_down.h"
 
+#include "sim/account/design_facts.h"
 #include "sim/account/feed_facts.h"
 #include "sim/account/service/periods.h"
-#include "sim/check/progress/majority.h"
 #include "sim/format/json.h"
 #include "sim/scenario/derive.h"
 
 #define LEAST_DOWN (10 * SIM_SECOND)
 #define CALM (5 * SIM_SECOND) /* after the node is back */
 
-/* The crash comes after the end of the run as it is, so the faults and the load must allow for more time. */
-static bool has_room_for_crash(const struct scenario *scenario) {
-    const struct fault_periods periods = periods_find(scenario);
+static bool has_endless_load(const struct scenario *scenario) {
     for (const struct workload_config *it = scenario->workloads; it < scenario->workloads + scenario->workload_count;
          it++) {
         if (it->until < scenario->duration || it->arrivals == ARRIVALS_TRACE) {
             return false;
         }
     }
+    return true;
+}
+
+static bool ends_its_faults(const struct scenario *scenario) {
+    const struct fault_periods periods = periods_find(scenario);
     for (const struct fault_config *it = scenario->faults; it < scenario->faults + scenario->fault_count; it++) {
         if (it->schedule != FAULT_ONCE || it->at >= scenario->duration) {
             return false;
@@ -34,29 +37,29 @@ static const char *write_member(struct arena *arena, const cJSON *tree, const ch
     return set;
 }
 
-/* The worst node is the leader; that of a feed is one of its store. Bounds on metrics were not meant for this fault. */
-struct node_down node_down_write(struct arena *arena, const struct scenario *scenario) {
-    struct node_down down = {.period = 0};
-    if (!has_room_for_crash(scenario)) {
-        return down;
-    }
+const struct system_config *node_down_system(const struct scenario *scenario) {
     const struct system_config *system = &scenario->systems[scenario->workloads[0].target];
-    if (system_is_feed(system)) {
-        system = &scenario->systems[system->uses[0].system];
-    }
-    const sim_time timeout = majority_rule(system).timeout;
-    const sim_time length = 2 * timeout > LEAST_DOWN ? 2 * timeout : LEAST_DOWN;
-    cJSON *tree = derive_tree(scenario);
-    cJSON *crash = derive_add_fault(tree, "one node down", scenario->duration, length);
-    cJSON_AddStringToObject(crash, fault_kind_name(FAULT_CRASH),
-                            arena_format(arena, "%s/%s", system->name, system->model->has_leader ? "leader" : "1"));
+    return system_is_feed(system) ? &scenario->systems[system->uses[0].system] : system;
+}
+
+/* A random timeout is up to twice the least one, and a node may look only once in that time. */
+static sim_time longest_failover(const struct scenario *scenario) {
+    return 3 * least_election_timeout(node_down_system(scenario));
+}
+
+/* Frees the tree. Bounds on metrics were not meant for this fault. */
+static struct node_down add_crash(struct arena *arena, const struct scenario *scenario, cJSON *tree, const char *node,
+                                  sim_time at, sim_time calm) {
+    struct node_down down = {.period = 0};
+    const sim_time length = 2 * longest_failover(scenario) > LEAST_DOWN ? 2 * longest_failover(scenario) : LEAST_DOWN;
+    cJSON_AddStringToObject(derive_add_fault(tree, "one node down", at, length), fault_kind_name(FAULT_CRASH), node);
     cJSON *expect = cJSON_GetObjectItemCaseSensitive(tree, "expect");
     for (int i = cJSON_GetArraySize(expect) - 1; i >= 0; i--) {
         if (json_get(cJSON_GetArrayItem(expect, i), "check") == NULL) {
             cJSON_DeleteItemFromArray(expect, i);
         }
     }
-    json_set_time(tree, "duration", scenario->duration + length + CALM);
+    json_set_time(tree, "duration", at + length + calm);
     down.sets[0] = write_member(arena, tree, "faults");
     down.sets[1] = write_member(arena, tree, "expect");
     down.sets[2] = write_member(arena, tree, "duration");
@@ -65,4 +68,24 @@ struct node_down node_down_write(struct arena *arena, const struct scenario *sce
     down.period = longer != NULL ? periods_find(longer).count : 0;
     scenario_free(longer);
     return down;
+}
+
+struct node_down node_down_after(struct arena *arena, const struct scenario *scenario, const char *node) {
+    if (!has_endless_load(scenario) || !ends_its_faults(scenario)) {
+        return (struct node_down){.period = 0};
+    }
+    return add_crash(arena, scenario, derive_tree(scenario), node, scenario->duration, CALM);
+}
+
+struct node_down node_down_alone(struct arena *arena, const struct scenario *scenario, const char *node) {
+    if (!has_endless_load(scenario)) {
+        return (struct node_down){.period = 0};
+    }
+    cJSON *tree = derive_tree(scenario);
+    cJSON_DeleteItemFromObjectCaseSensitive(tree, "faults");
+    cJSON_DeleteItemFromObjectCaseSensitive(tree, "expect");
+    const struct node_down down =
+        add_crash(arena, scenario, tree, node, scenario->warmup + longest_failover(scenario) + SIM_SECOND, SIM_SECOND);
+    /* Other keys, such as windows, may need the scenario's own faults or duration. */
+    return down.period != 0 ? down : node_down_after(arena, scenario, node);
 }

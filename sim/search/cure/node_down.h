@@ -1,4 +1,4 @@
-/* Adds the crash of one node to a scenario, after the end of its own run. It shows what a cure costs in tolerance. */
+/* Scenarios with the crash of one node. They show what a cure costs in tolerance. */
 #ifndef SIM_SEARCH_CURE_NODE_DOWN_H
 #define SIM_SEARCH_CURE_NODE_DOWN_H
 
@@ -11,6 +11,11 @@ struct node_down {
     uint32_t period; /* in the table of service; 0: the scenario's faults or load leave no time for it */
 };
 
-struct node_down node_down_write(struct arena *arena, const struct scenario *scenario);
+/* The system that loses the node: the one that the clients call, or the store of a feed. */
+const struct system_config *node_down_system(const struct scenario *scenario);
+/* `node` is a target, such as "store/2". The crash comes after the end of the scenario's own run. */
+struct node_down node_down_after(struct arena *arena, const struct scenario *scenario, const char *node);
+/* A short run, in which the crash is the only fault. */
+struct node_down node_down_alone(struct arena *arena, const struct scenario *scenario, const char *node);
 
 #endif

@@ -34,6 +34,10 @@ static struct cure make_change(const struct setting_search *search, const struct
     return cure;
 }
 
+struct cure cure_of_setting(const struct setting_search *search, const struct setting *setting) {
+    return make_change(search, setting, setting->kind, setting->cure);
+}
+
 void cure_free(struct cure *cure) {
     for (uint32_t i = 0; i < cure->set_count; i++) {
         free(cure->sets[i]);
@@ -55,6 +59,10 @@ static bool try_change(const struct curing *curing, const struct cure *change, b
     }
     works = works && curing->test->survives(curing->test->context, changed, change->kind, defeat);
     scenario_free(changed);
+    if (stop_signal() != 0) { /* a part of a game day shows nothing */
+        defeat[0] = '\0';
+        return false;
+    }
     return works;
 }
 

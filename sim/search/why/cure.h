@@ -26,6 +26,7 @@ struct cure {
 
 /* Also fills in `cure` and `defeat` of the search's settings. Free with cure_free. */
 struct cure cure_find(const struct scenario *scenario, struct setting_search *search, const struct cure_test *test);
+struct cure cure_of_setting(const struct setting_search *search, const struct setting *setting); /* with its `cure` */
 void cure_free(struct cure *cure);
 
 /* Whether the scenario with these changes holds with the seeds of the search, and survives the test. */
