@@ -16,7 +16,7 @@ void stop_watch(void);
 void stop_watch_abruptly(const char *words);
 int stop_signal(void); /* 0: no signal has arrived */
 void stop_in_worker(void);
-/* A time limit for the work that looks at stop_signal: after so many seconds, that returns STOP_BY_TIME. It is no
+/* A time limit for the work that looks at stop_signal: after `seconds`, that returns STOP_BY_TIME. It is no
  * interruption, so stop_end does not report it. 0 removes the limit. */
 enum { STOP_BY_TIME = -1 };
 void stop_after(double seconds);

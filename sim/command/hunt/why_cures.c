@@ -363,9 +363,9 @@ static bool save_comparison(struct answer *answer, const struct invocation *line
     if (!option_given(line, "--out")) {
         return true;
     }
-    if (answer->search.offer_count == 0) {
-        fprintf(stderr, "spacelike why: %s is not written, because there is nothing to compare\n",
-                option_text(line, "--out"));
+    if (answer->search.offer_count == 0 || stop_has_happened()) {
+        fprintf(stderr, "spacelike why: %s is not written, because %s\n", option_text(line, "--out"),
+                stop_has_happened() ? "the search was interrupted" : "there is nothing to compare");
         return true;
     }
     struct text content = {0};

@@ -16,7 +16,7 @@ struct aimed_faults {
 struct aimed_faults aim_faults(struct arena *arena, const struct scenario *scenario, const struct scenario *changed,
                                uint32_t system, uint32_t shift);
 
-/* A bit for each column of the setting with clients whom a partition itself cuts off. */
+/* A bit for each column of the setting with clients that a partition itself cuts off. */
 uint32_t aim_cut_off_columns(const struct choice_setting *setting, const struct scenario *scenario);
 
 #endif

@@ -134,7 +134,7 @@ struct change change_join(struct arena *arena, const struct change *first, const
     const double weight =
         major->rank == RANK_HARDWARE ? RANK_SIZE * RANK_SIZE : 1; /* fewer machines, whatever the setting */
     both.rank = major->rank;
-    both.size = weight * major->size + RANK_SIZE * minor->rank + minor->size;
+    both.size = weight * major->size + RANK_SIZE * (int)minor->rank + minor->size;
     both.needs = first->needs != NULL ? first->needs : second->needs;
     both.is_foreign = first->is_foreign || second->is_foreign;
     assert(both.steps <= CHANGE_MOST_STEPS);

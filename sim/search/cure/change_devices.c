@@ -58,7 +58,7 @@ static void add_syncs(const struct devices *devices) {
     }
 }
 
-/* `now` and `most` are so many of `unit`. 0 is unlimited. */
+/* `now` and `most` are in `unit`. 0 is unlimited. */
 static void add_rates(const struct devices *devices, const char *key, const char *noun, const char *unit, double now,
                       double most) {
     static const char *const prefixes[] = {"", "k", "M", "G"};

@@ -204,6 +204,9 @@ static void set_integer(const struct tuning *tuning, struct change *change, cons
         shown = arena_format(arena, "%s to %s", change_time(arena, value),
                              change_time(arena, end_of_range(tuning, parameter, value)));
     }
+    if (value == 0 && parameter->type == PARAM_COUNT && traits_integer(tuning->usual, parameter->name) == 0) {
+        shown = "0 (the default)"; /* it often stands for all nodes, or for a majority */
+    }
     set_shown(tuning, change, parameter, written, shown);
     const double distance = change_distance(integer_of(tuning, parameter), value);
     change->size = distance > change->size ? distance : change->size;
@@ -366,7 +369,6 @@ static void add_defaults(const struct tuning *tuning) {
             }
         }
         if (__builtin_popcount(set) > 1) {
-            change.family = change.words;
             change.size = 2.0 * CHOICE_SIZE * __builtin_popcount(set);
             changes_add(tuning->changes, &change);
         }

@@ -75,12 +75,16 @@ static bool is_sound(const struct scenario *scenario, const struct scenario *cha
     return true;
 }
 
-/* A parameter can bring more nodes with it, or need what no real system knows. */
+/* A parameter can change the number of nodes or voters, or need what no real system knows. */
 static void lower_rank(struct change *change, const struct system_config *before, const struct system_config *after) {
     if (after->nodes > before->nodes && change->rank < RANK_HARDWARE) {
         change->rank = RANK_HARDWARE;
         change->is_likely = change->is_written;
         change->size = 1.5 + change_distance(before->nodes, after->nodes);
+    }
+    if (majority_rule(after).voters < majority_rule(before).voters && !change->is_written) {
+        change->rank = RANK_HARDWARE;
+        change->is_likely = false;
     }
     if (needs_known_rates(after) && !needs_known_rates(before) && change->rank < RANK_OTHER) {
         change->rank = RANK_OTHER;
@@ -482,7 +486,8 @@ static enum cure_obstacle find_goal(struct cure_search *search) {
         search->broken_rule = rule->name;
         return CURE_BROKEN_RULE;
     }
-    return curable_is_beyond_any_design(goal->scenario, finding) ? CURE_PARTITION : CURE_NO_OBSTACLE;
+    goal->needs_trade = curable_is_beyond_any_design(goal->scenario, finding);
+    return goal->needs_trade ? CURE_PARTITION : CURE_NO_OBSTACLE;
 }
 
 void cure_search_begin(struct cure_search *search, const struct scenario *scenario) {
@@ -494,11 +499,25 @@ void cure_search_begin(struct cure_search *search, const struct scenario *scenar
     search->obstacle = find_goal(search);
 }
 
+/* A cure can also be fragile because clients do not retry, or because there is no failover. That is no reason to go on.
+ */
+static bool lacks_sturdy_cure(const struct cure_search *search) {
+    if (search->offer_count == 0) {
+        return true;
+    }
+    struct scenario *changed = cure_search_apply(search, &search->offers[0]->change, NULL, 0);
+    const struct system_config *system = node_down_system(changed);
+    const struct quorum_rule rule = majority_rule(system);
+    const bool needs_all = system->model->quorum_rule != NULL && rule.size == rule.voters;
+    scenario_free(changed);
+    return needs_all && is_fragile(search->offers[0]);
+}
+
 static void find_offers(struct cure_search *search) {
     add_changes(search, NULL, is_any);
     begin_round(search);
     try_single_changes(search);
-    if (search->offer_count == 0 && search->obstacle == CURE_NO_OBSTACLE) {
+    if (lacks_sturdy_cure(search) && search->obstacle == CURE_NO_OBSTACLE) {
         try_second_changes(search);
     }
     for (uint32_t i = 0; i < search->change_count; i++) {

@@ -6,7 +6,7 @@
 #include "sim/scenario/model_traits.h"
 
 #define LEAST_LOAD 0.25       /* of the requests of the scenario's own run; with fewer, a run shows nothing */
-#define MANY_REQUESTS 20      /* so many do not vanish by chance */
+#define MANY_REQUESTS 20      /* a period does not lose that many by chance */
 #define SETTLED_FAILURES 0.05 /* of a served region's requests, once the failover is over */
 
 static const struct judgement cured = {.effect = CHANGE_CURES, .kind = FINDING_KINDS};
@@ -101,7 +101,8 @@ struct judgement judge_settings(const struct cure_goal *goal, const struct scena
         if (!is_lost(goal->scenario, changed, check) || judgement.effect == CHANGE_FALSE) {
             continue;
         }
-        const bool is_wanted = is_expected(goal->scenario, check);
+        const bool is_wanted =
+            is_expected(goal->scenario, check) && !(goal->needs_trade && text_is_same(check->name, "linearizable"));
         if (is_wanted || judgement.effect == CHANGE_CURES) {
             judgement.effect = is_wanted ? CHANGE_FALSE : CHANGE_TRADE;
             judgement.reason = phrase_of("the model no longer guarantees %s", check->name);
@@ -241,6 +242,9 @@ static bool spoils_cure(const struct cure_goal *goal, const struct run_finding *
         finding->kind == FINDING_MISLEADING_LIMIT) {
         return !is_old;
     }
+    if (goal->needs_trade && curable_refutes(finding, check_find("linearizable"))) {
+        return false;
+    }
     return is_serious(finding) && !(is_old && goal->is_named);
 }
 
@@ -266,7 +270,11 @@ struct judgement judge_run(const struct cure_goal *goal, const struct run_accoun
     if (again != NULL && !has_moved) {
         return judge_by(CHANGE_USELESS, again);
     }
-    if (finding_kinds[goal->finding.kind].denies_service && still_denies_service(goal, &account->cells)) {
+    const struct run_finding *writes_down = findings_find(findings, FINDING_WRITES_DOWN);
+    const bool gains_reads =
+        goal->needs_trade && goal->finding.kind == FINDING_REGION_DOWN && again == NULL && writes_down != NULL;
+    if (!gains_reads && finding_kinds[goal->finding.kind].denies_service &&
+        still_denies_service(goal, &account->cells)) {
         return (struct judgement){.effect = CHANGE_USELESS,
                                   .reason = phrase_of("some of the same requests still fail")};
     }
@@ -274,6 +282,9 @@ struct judgement judge_run(const struct cure_goal *goal, const struct run_accoun
         return (struct judgement){.effect = CHANGE_USELESS, .reason = phrase_of("the system is ready too late")};
     }
     struct judgement judgement = has_moved ? judge_by(CHANGE_TRADE, again) : cured;
+    if (gains_reads) {
+        judgement = judge_by(CHANGE_TRADE, writes_down);
+    }
     for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
         if (spoils_cure(goal, it)) {
             return judge_by(it->kind == FINDING_UNDECIDED ? CHANGE_USELESS : CHANGE_FALSE, it);
@@ -328,7 +339,8 @@ const struct run_finding *judge_aimed_run(const struct cure_goal *goal, const st
         const struct period_cells *cells = &account->cells.periods[it->period];
         const bool stays = it == again && (counted == UINT32_MAX ||
                                            (kind == FINDING_REQUESTS_FAIL && fails_many(goal, cells, counted)));
-        if (stays || it->kind == FINDING_OUTAGE || (find_unserved(goal, cells) & counted) != 0) {
+        const bool stops_counted = it->kind == FINDING_OUTAGE && cells_sum(cells, counted, OUTAGE_OF_ALL).asked > 0;
+        if (stays || stops_counted || (find_unserved(goal, cells) & counted) != 0) {
             return it;
         }
     }

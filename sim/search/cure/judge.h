@@ -24,6 +24,7 @@ struct cure_goal {
     struct run_account account; /* of the scenario's own seed */
     struct run_finding finding; /* to cure */
     uint32_t cut_off;           /* a bit for each column whose clients the scenario's partitions cut off */
+    bool needs_trade;           /* no linearizable design avoids the finding, so a trade may give that up */
     bool is_named;              /* by the user, so the other failures of that run may stay */
 };
 
