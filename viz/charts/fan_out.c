@@ -51,10 +51,14 @@ static struct extent extent_of(const struct plot *plot) {
 static double draw_line(const struct chart *chart, const struct plot *plot, uint32_t index) {
     const struct fan_out_class *curve = plot->designs[index].figures->curves[plot->curve];
     const double width = 1.5 + 2.0 * (plot->count - 1 - index) / plot->count;
-    struct fact_point points[FAN_OUT_CLASSES];
+    struct fact_point points[FAN_OUT_CLASSES + 1];
+    const double threshold = plot->curve == FAN_OUT_POSTS ? plot->designs[index].threshold : 0;
     size_t count = 0;
     for (const struct fan_out_class *it = curve; it < curve + FAN_OUT_CLASSES; it++) {
         if (it->count > 0) {
+            if (count > 0 && points[count - 1].x < threshold && others_of(it) >= threshold) {
+                points[count++] = (struct fact_point){(double)NAN, (double)NAN}; /* the time jumps there */
+            }
             points[count++] = (struct fact_point){others_of(it), it->mean_s};
             canvas_circle(chart->canvas, chart_x(chart, others_of(it)), chart_y(chart, it->mean_s), width + 1,
                           pen_fill(ink_of_series(index), 1));
