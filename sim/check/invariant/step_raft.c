@@ -190,9 +190,12 @@ static void judge_counted_vote(struct steps *steps, const struct probe *probe) {
     if ((campaign->durable & voter) == 0 &&
         step_break(steps, RULE_COUNTED_VOTE, probe, "counts a vote of %s in term %" PRIu64 " that %s", name, probe->b,
                    is_given ? "is not durable" : "it never got")) {
-        step_blame(steps, (node_id)probe->c,
-                   is_given ? "has its vote for %s in memory, but not on disk" : "has not voted for %s in this term",
-                   name_of(steps, probe->node));
+        if (is_given) {
+            step_blame(steps, (node_id)probe->c, "has its vote for %s in memory, but not on disk",
+                       name_of(steps, probe->node));
+        } else {
+            step_blame(steps, probe->node, "has no vote of %s in this term", name);
+        }
         step_fact_nodes(steps, "Votes for it in this term", campaign->given);
         step_fact_nodes(steps, "Durable votes", campaign->durable);
     }
