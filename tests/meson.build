@@ -303,6 +303,10 @@ test('search-hunt-broken_rules-all', find_program('search/hunt/broken_rules'), a
 test_design_search = executable('study_choice_test_search', 'study/choice/test_search.c', dependencies: [simulator, models, check_dep])
 test('study-choice-test_search', test_design_search, protocol: 'tap', suite: 'quick')
 test('study-choice-test_search-all', test_design_search, protocol: 'tap', suite: 'full', env: {'TEST_ALL': '1', 'CK_DEFAULT_TIMEOUT': '1200'})
+test_layout = executable('viz_window_test_layout', 'viz/window/test_layout.c', dependencies: [made_facts, models, check_dep])
+test('viz-window-test_layout', test_layout, protocol: 'tap', suite: 'strict')
+test('viz-window-test_layout-all', test_layout, protocol: 'tap', suite: 'full', env: {'SPACELIKE_ALL_LAYOUTS': '1'})
+
 test('viz-choice-test_gallery', executable('viz_choice_test_gallery', 'viz/choice/test_gallery.c', dependencies: [made_facts, models, check_dep]),
   protocol: 'tap', suite: 'quick')
 

@@ -12,11 +12,6 @@ static bool is_single(const struct inspector *to) {
     return px_params(to->self)->decrees == PX_DECREES_SINGLE;
 }
 
-/* A ballot belongs to one node (ballot_after), and has its shade. */
-static uint64_t colour_of(const struct paxos *px, uint64_t ballot) {
-    return ballot == 0 ? 0 : (ballot - 1) % px->peer_count + 1;
-}
-
 /* Values are long numbers, so the stage calls them by their client and the last digits of its count of
  * operations: "B12". */
 static const char *name_value(uint64_t session, uint64_t sequence, char name[NAME_BYTES]) {
@@ -89,7 +84,8 @@ static void mark_slots(const struct paxos *px, struct inspector *to) {
         const struct px_slot *slot = px_slot_find(px, index);
         struct stage_mark cell = {.kind = STAGE_CELL,
                                   .title = "Slots",
-                                  .legend = "name: the value · small number: the ballot · hollow: not known as chosen",
+                                  .legend =
+                                      "name: the value · tint and number: its ballot · hollow: not known as chosen",
                                   .index = index};
         char text[24], name[NAME_BYTES];
         struct request request;
@@ -101,7 +97,7 @@ static void mark_slots(const struct paxos *px, struct inspector *to) {
             cell.text = name_command(&slot->command, name);
             cell.note = text;
             cell.members = slot->hash;
-            cell.colour = colour_of(px, slot->ballot);
+            cell.colour = slot->ballot;
             cell.is_hollow = index > px->decided && !slot->is_decided;
         }
         if (slot != NULL || index <= px->decided) {
@@ -170,8 +166,8 @@ static struct stage_mark tally_of(const struct paxos *px, const struct inspector
                                 : "one dot for each node · filled: promised · cross: refused",
         .index = ballot,
         .whole = is_accept ? px_quorum2(params, px->peer_count) : px_quorum1(params, px->peer_count),
-        .owner = UINT64_C(1) << (colour_of(px, ballot) - 1),
-        .colour = colour_of(px, ballot),
+        .owner = UINT64_C(1) << ((ballot - 1) % px->peer_count), /* as in ballot_after */
+        .colour = ballot,
         .has_key = is_single(to),
         .key = key};
 }

@@ -15,6 +15,16 @@ struct pen value_fill(uint32_t number) {
     return pen_fill(value_ink(number), number == 0 ? 0 : 1);
 }
 
+/* There are seven, because a node's ballots are as far apart as there are nodes, and that is mostly 3 or 5. */
+struct pen term_tint(uint64_t term) {
+    static const enum ink inks[] = {INK_SKY, INK_YELLOW, INK_INDIGO, INK_BROWN, INK_TEAL, INK_ORANGE, INK_OLIVE};
+    return term == 0 ? pen_fill(INK_FAINT, 0.08) : pen_fill(inks[(term - 1) % (sizeof inks / sizeof inks[0])], 0.34);
+}
+
+enum ink edge_ink_of(struct pen fill) {
+    return fill.ink == INK_YELLOW ? INK_OLIVE : fill.ink;
+}
+
 enum ink text_ink_on(struct pen fill) {
     if (fill.alpha < 1) {
         return INK_TEXT;
@@ -28,7 +38,7 @@ void cross_draw(struct canvas *canvas, struct point at, double size, struct pen 
 }
 
 static double ring_radius(double radius) {
-    return radius + fmin(4, radius / 2);
+    return radius + fmin(radius > 20 ? 5.5 : 4, radius / 2);
 }
 
 static double countdown_width(double radius) {
@@ -70,8 +80,8 @@ static void draw_text(struct canvas *canvas, struct point at, double radius, con
         double least_radius;
     } sizes[] = {{TYPE_TITLE, 17}, {TYPE_STRONG, 9}, {TYPE_SMALL_STRONG, 6}};
     const bool is_number = text[0] <= '9';
-    for (size_t i = is_number ? 0 : 2; i < sizeof sizes / sizeof sizes[0]; i++) {
-        const enum type_style style = is_number ? sizes[i].style : TYPE_AXIS;
+    for (size_t i = is_number ? 0 : 1 + (radius < 28); i < sizeof sizes / sizeof sizes[0]; i++) {
+        const enum type_style style = is_number || radius > 20 ? sizes[i].style : TYPE_AXIS;
         if (radius >= sizes[i].least_radius && canvas_measure(canvas, style, text) <= 2 * radius - 1) {
             canvas_text(canvas, at.x, at.y, ANCHOR_MIDDLE, style, ink, text);
             return;
@@ -88,8 +98,9 @@ static void draw_disc(struct canvas *canvas, struct point at, double radius, con
     canvas_circle(canvas, at.x, at.y, radius, pen_fill(fill.ink, fill.alpha * alpha));
     if (fill.alpha < 1) {
         canvas_circle(canvas, at.x, at.y, radius,
-                      (struct pen){has_colour ? mark->fill.ink : plain_edge, fmin(has_colour ? 2.5 : 1.5, radius / 4),
-                                   alpha, has_colour && mark->is_hint ? 4 : 0});
+                      (struct pen){has_colour ? edge_ink_of(mark->fill) : plain_edge,
+                                   fmin(mark->is_hint ? 2.5 : 1.5, radius / 4), alpha,
+                                   has_colour && mark->is_hint ? 4 : 0});
     }
     if (works && mark->text != NULL && mark->text[0] != '\0') {
         draw_text(canvas, at, radius, mark->text, text_ink_on(fill));
@@ -117,7 +128,7 @@ void node_mark_draw(struct canvas *canvas, struct point at, double radius, const
     }
     if (mark->time_left > 0) {
         canvas_arc(canvas, at.x, at.y, ring, -M_PI / 2, (fmin(mark->time_left, 1) - 0.25) * 2 * M_PI,
-                   (struct pen){INK_FAINT, countdown_width(radius), alpha, 0});
+                   (struct pen){INK_FAINT, countdown_width(radius) * 0.8, alpha * 0.7, 0});
     }
     if (leads) {
         draw_crown(canvas, at, radius, alpha);

@@ -1,5 +1,5 @@
 /* The one drawing of a node, for maps, rings and diagrams. A leader has a ring and a crown, a candidate a dashed ring,
- * a node that is down a cross, and a paused one two bars. A node is grey, unless its colour stands for its data. */
+ * a node that is down a cross, and a paused one two bars. Its colour stands for its data, or else for its term. */
 #ifndef VIZ_CHARTS_NODE_MARK_H
 #define VIZ_CHARTS_NODE_MARK_H
 
@@ -23,9 +23,12 @@ struct phrase node_mark_letters(struct canvas *canvas, double radius, const char
 
 void cross_draw(struct canvas *canvas, struct point at, double size, struct pen pen);
 
+struct pen term_tint(uint64_t term); /* also of a ballot; 0: grey */
+
 /* The colour of the user's write with this number, and that of text on it. 0: the key is empty. */
 enum ink value_ink(uint32_t number);
 struct pen value_fill(uint32_t number); /* of a node that holds it */
+enum ink edge_ink_of(struct pen fill);
 enum ink text_ink_on(struct pen fill);
 
 #endif

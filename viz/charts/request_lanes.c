@@ -3,6 +3,7 @@
 #include "sim/base/memory.h"
 #include "viz/charts/chart.h"
 #include "viz/charts/ribbon.h"
+#include "viz/charts/stage/stage_internal.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -323,6 +324,41 @@ static void draw_figures(const struct drawing *it, const struct shown_lane *lane
     }
 }
 
+/* A bracket spans each stop. Its words stand within it, or else beside it, where they may hide a shorter one. */
+static void draw_stops(const struct drawing *it, const struct shown_lane *lane, struct rect row, bool is_compact) {
+    static const char *const kinds[] = {[1 << ACCESS_READ] = "reads ", [1 << ACCESS_WRITE] = "writes ", [3] = ""};
+    const struct lanes_view *view = it->view;
+    const double scale = row.width / fact_seconds(view->until - view->from);
+    const double y = is_compact ? lane->band.y + lane->band.height / 2 : lane->times.y + 3;
+    for (uint32_t i = 0; i < view->marks->stop_count && view->now == 0 && view->name_room > 0; i++) {
+        const struct lane_stop *stop = &view->marks->stops[i];
+        const double start = row.x + (stop->from_s - fact_seconds(view->from)) * scale;
+        const double left = fmax(start, row.x), right = fmin(start + stop->length_s * scale, row.x + row.width);
+        if (lane->members != 1u << stop->lane || left >= right ||
+            !stage_is_free(it->canvas, (struct rect){left - 2, y - 3, right - left + 4, 6})) {
+            continue;
+        }
+        const struct phrase length = phrase_seconds(stop->length_s);
+        const struct phrase words = phrase_of("%s%s for %s", stop->is_cut_off ? kinds[stop->accesses] : "",
+                                              stop->is_cut_off ? "not served" : "stopped", length.text);
+        const bool is_crowded = view->marks->stop_count > 2 * view->marks->lane_count;
+        const bool is_wide =
+            right - left > canvas_measure(it->canvas, TYPE_SMALL_STRONG, is_crowded ? length.text : words.text) + 12;
+        const struct stage_label label = {{is_wide ? (left + right) / 2 : right + 7, y},
+                                          is_wide ? ANCHOR_MIDDLE : ANCHOR_START,
+                                          TYPE_SMALL_STRONG,
+                                          INK_VERMILION,
+                                          true};
+        const struct rect room = {row.x, row.y - 2, row.width, row.height + 2};
+        canvas_path(it->canvas, (const struct point[]){{left, y - 5}, {left, y}, {right, y}, {right, y - 5}}, 4, false,
+                    pen_line(INK_VERMILION, 1.5));
+
+        if (is_crowded || !stage_draw_label(it->canvas, room, label, words.text)) {
+            stage_draw_label(it->canvas, room, label, length.text);
+        }
+    }
+}
+
 /* Lines at the powers of ten, and at 2 and 5 times those, as far as their labels have room. */
 static void draw_grid(const struct drawing *it, const struct shown_lane *lane) {
     const struct rect times = lane->times;
@@ -422,6 +458,7 @@ void request_lanes_draw(struct canvas *canvas, const struct lanes_view *view) {
         } else {
             draw_full(&it, &lane, row);
         }
+        draw_stops(&it, &lane, row, is_compact);
         if (view->name_room > 0) {
             draw_name(&it, &lane, is_compact);
         }

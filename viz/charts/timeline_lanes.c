@@ -1,6 +1,7 @@
 /* The rows of a timeline that consist of bars with names, in several lanes if they overlap. */
 #include "sim/base/memory.h"
 #include "viz/charts/lanes.h"
+#include "viz/charts/node_mark.h"
 #include "viz/charts/timeline_internal.h"
 
 #include <math.h>
@@ -205,7 +206,7 @@ void timeline_draw_leaders(const struct timeline *line, struct rect row) {
         const char *name = leadership->leader < facts->node_count ? fact_node_name(facts, leadership->leader) : "?";
         /* The bar is opaque, because a fault band showing through would look like another leader. */
         canvas_rect(line->canvas, bar, pen_fill(INK_PAPER, 1));
-        canvas_rect(line->canvas, bar, pen_fill(INK_FAINT, leadership->leader % 2 == 0 ? 0.3 : 0.16));
+        canvas_rect(line->canvas, bar, term_tint(leadership->term));
         name_leader(line, bar, name, leadership);
         if (bar.width < 2) {
             continue; /* too small to hover over */

@@ -6,7 +6,7 @@
 
 #include <math.h>
 
-enum { RING_GAP = 9, PADDING = 8, LINE = 16, WIDEST_CARD = 300 };
+enum { RING_GAP = 9, PADDING = 8, LINE = 16, WIDEST_CARD = 220, NARROW_CARD = 150 };
 
 double violation_draw_words(struct canvas *canvas, struct rect area, const struct counterexample *it,
                             bool only_measures) {
@@ -60,7 +60,7 @@ static bool is_free(const struct canvas *canvas, struct rect rect) {
         }
     }
     for (uint32_t i = 0; i < canvas_label_count(canvas); i++) {
-        if (rect_overlaps(rect, canvas_label(canvas, i)->rect)) {
+        if (rect_overlaps(around, canvas_label(canvas, i)->rect)) {
             return false;
         }
     }
@@ -133,13 +133,14 @@ static struct line draw_message(struct canvas *canvas, struct rect area, struct 
     return (struct line){start, tip};
 }
 
-static void draw_states(struct canvas *canvas, struct rect area, struct disc node, const struct phrase *states,
-                        uint32_t count, struct line avoided) {
+/* False: there is no room for a card of this width. */
+static bool draw_states(struct canvas *canvas, struct rect area, struct disc node, const struct phrase *states,
+                        uint32_t count, double widest, struct line avoided) {
     struct rect size = {0, 0, 0, 2 * PADDING};
     for (uint32_t i = 0; i < count; i++) {
         size.width = fmax(size.width, canvas_measure(canvas, i == 0 ? TYPE_STRONG : TYPE_BODY, states[i].text) + 1);
     }
-    const double width = fmin(size.width, fmin(WIDEST_CARD, area.width - 2 * PADDING));
+    const double width = fmin(size.width, fmin(widest, area.width - 2 * PADDING));
     for (uint32_t i = 0; i < count; i++) {
         size.height += LINE * canvas_paragraph_lines(canvas, width, i == 0 ? TYPE_STRONG : TYPE_BODY, states[i].text);
     }
@@ -149,7 +150,7 @@ static void draw_states(struct canvas *canvas, struct rect area, struct disc nod
         card = find_room(canvas, area, node.at, size, (struct line){node.at, node.at});
     }
     if (card.width == 0) {
-        return;
+        return false;
     }
     const struct point edge = rect_nearest(card, node.at);
     const double share = node.radius / fmax(hypot(edge.x - node.at.x, edge.y - node.at.y), node.radius);
@@ -163,26 +164,24 @@ static void draw_states(struct canvas *canvas, struct rect area, struct disc nod
                                      i == 0 ? TYPE_STRONG : TYPE_BODY, i == 0 ? INK_VERMILION : INK_TEXT,
                                      states[i].text);
     }
-}
-
-static void draw_ring(struct canvas *canvas, struct disc node, bool is_culprit) {
-    if (node.radius > 0) {
-        canvas_circle(canvas, node.at.x, node.at.y, node.radius, pen_fill(INK_VERMILION, is_culprit ? 0.12 : 0));
-        canvas_circle(canvas, node.at.x, node.at.y, node.radius,
-                      (struct pen){INK_VERMILION, is_culprit ? 3 : 1.5, 1, is_culprit ? 0 : 4});
-    }
+    return true;
 }
 
 void violation_draw_marks(struct canvas *canvas, struct rect area, const struct counterexample *it) {
     const struct disc node = find_node(canvas, area, it->node), culprit = find_node(canvas, area, it->culprit);
-    struct line arrow = {culprit.at, culprit.at};
-    draw_ring(canvas, find_node(canvas, area, it->culprit != it->node ? it->node : it->other), false);
-    draw_ring(canvas, culprit, true);
+    const struct disc subject = it->culprit != NODE_NONE ? culprit : node;
+    struct line arrow = {subject.at, subject.at};
+    if (culprit.radius > 0) {
+        canvas_circle(canvas, culprit.at.x, culprit.at.y, culprit.radius - 2, pen_line(INK_VERMILION, 5));
+    }
     if (it->has_message) {
         arrow = draw_message(canvas, area, find_node(canvas, area, it->message.from), node,
                              message_name(it->message.type).text);
     }
-    if (culprit.radius > 0 && it->state_count > 0) {
-        draw_states(canvas, area, culprit, it->states, it->state_count, arrow);
+    for (int turn = 0; turn < 4 && subject.radius > 0 && it->state_count > 0; turn++) {
+        if (draw_states(canvas, area, subject, it->states, turn < 2 ? it->state_count : 1,
+                        turn % 2 == 0 ? WIDEST_CARD : NARROW_CARD, arrow)) {
+            break;
+        }
     }
 }

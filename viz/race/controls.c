@@ -11,8 +11,10 @@ static void draw_frame(struct canvas *canvas, struct rect box, enum ink ink) {
     canvas_rounded(canvas, box, 7, pen_line(ink, 1));
 }
 
+/* Widths do not follow the value, so that no click moves a control from under the pointer. */
 static double stepper_width(struct canvas *canvas, const char *value) {
-    return 2 * SIGN_WIDTH + fmax(canvas_measure(canvas, TYPE_STRONG, value), 14);
+    const bool is_count = value[strspn(value, "0123456789,")] == '\0' && strlen(value) <= 2;
+    return 2 * SIGN_WIDTH + (is_count ? 14 : fmax(canvas_measure(canvas, TYPE_STRONG, value) - 12, 46));
 }
 
 /* `which` names the target for less, and `which + 1` that for more. */
@@ -70,8 +72,12 @@ static bool is_chosen_from_list(const cJSON *control) {
 static double setting_width(struct canvas *canvas, const cJSON *control) {
     const struct phrase value = race_value_words(json_get(control, "value"));
     const double label = canvas_measure(canvas, TYPE_AXIS, json_get(control, "label")->valuestring) + 2;
-    return fmax(label,
-                is_chosen_from_list(control) ? chooser_width(canvas, value.text) : stepper_width(canvas, value.text));
+    double width = is_chosen_from_list(control) ? chooser_width(canvas, "off") : stepper_width(canvas, value.text);
+    const cJSON *choice;
+    cJSON_ArrayForEach(choice, json_get(control, "choices")) {
+        width = fmax(width, chooser_width(canvas, race_value_words(choice).text));
+    }
+    return fmax(label, width);
 }
 
 static double settings_width(struct canvas *canvas, const struct side *side) {
@@ -97,11 +103,13 @@ static void draw_design(struct row *row, const struct race *race, uint32_t side)
     const bool is_edited =
         strcmp(race_original_name(race, side).text, designs_chosen_name(race->sides[side].scenario)) != 0;
     const double rest = row->area.height > LINE_HEIGHT ? 0 : settings_width(row->canvas, &race->sides[side]);
-    if (is_edited && chooser_width(row->canvas, name.text) > row->area.width - rest) { /* the controls say the rest */
+    const double width =
+        fmax(fmin(chooser_width(row->canvas, race_original_name(race, side).text), row->area.width - rest), 84);
+    if (is_edited && chooser_width(row->canvas, name.text) > width) { /* the controls say the rest */
         name.text[strcspn(name.text, " ")] = '\0';
     }
-    const double width = fmin(chooser_width(row->canvas, name.text), row->area.width - rest);
-    const struct rect box = add_control(row, is_edited ? "design, edited" : "design", fmax(width, 84));
+
+    const struct rect box = add_control(row, is_edited ? "design, edited" : "design", width);
     draw_chooser(row->canvas, box, name.text, INK_TEXT);
     race_target(row->canvas, box, RACE_DESIGN, side, 0);
 }
@@ -173,6 +181,16 @@ void world_controls_draw(struct canvas *canvas, const struct race *race) {
         button_draw(canvas, box, add, BUTTON_PLAIN);
         race_target(canvas, box, RACE_ADD_REGION, 0, 0);
         right = box.x - GAP;
+    }
+    const struct phrase seed = phrase_of("seed %llu", (unsigned long long)race->sides[0].scenario->seed);
+    const double seed_width = fmin(stepper_width(canvas, seed.text), 200);
+    if (race->layout.is_stacked) {
+        draw_stepper(canvas, (struct rect){area.x, race->layout.timeline.y - HEIGHT, seed_width, HEIGHT}, seed.text,
+                     RACE_SEED_STEP, 0, 0);
+    } else {
+        right -= seed_width;
+        draw_stepper(canvas, (struct rect){right, top, seed_width, HEIGHT}, seed.text, RACE_SEED_STEP, 0, 0);
+        right -= GAP;
     }
     if (race->sides[0].load != NULL) {
         const struct phrase rate = race_value_words(json_get(race->sides[0].load, "value"));

@@ -68,7 +68,7 @@ static void describe_target(const struct race *race, const struct canvas_target 
         describe_node(race, side, which, words);
         break;
     case RACE_ROUND_TRIP:
-        text_add(words, "Change the round trip between %s and %s", all[which / MOST_PLACES].label,
+        text_add(words, "Change the round trip between %s and %s, or cut that link", all[which / MOST_PLACES].label,
                  all[which % MOST_PLACES].label);
         break;
     case RACE_DESIGN:
@@ -88,6 +88,9 @@ static void describe_target(const struct race *race, const struct canvas_target 
         break;
     case RACE_LOAD_STEP:
         text_add(words, "%s load: the requests per second of all other users", which == 1 ? "More" : "Less");
+        break;
+    case RACE_SEED_STEP:
+        text_add(words, "%s seed: the same requests and faults, with other luck", which == 1 ? "Next" : "Previous");
         break;
     case RACE_CHOICE:
         text_add(words, "%s", race->menu.choices[which].label);

@@ -124,6 +124,16 @@ void race_cut(struct race *race, const bool *is_cut) {
     commit_fault(&edit);
 }
 
+void race_cut_link(struct race *race, uint32_t a, uint32_t b) {
+    struct edit edit;
+    cJSON *partition = cJSON_CreateObject();
+    const char *const ends[] = {race->map->places[a].name, race->map->places[b].name};
+    cJSON_AddItemToArray(cJSON_AddArrayToObject(partition, "links"), cJSON_CreateStringArray(ends, 2));
+    begin_event(race, &edit);
+    add_fault(&edit, "cut", FAULT_PARTITION, partition);
+    commit_fault(&edit);
+}
+
 /* False: the fault recurs, or waits for something, or only this design has it. */
 static bool end_fault(struct edit *edit, uint32_t side, const struct race_fault *fault) {
     const struct scenario *scenario = edit->race->sides[side].scenario;

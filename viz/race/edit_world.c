@@ -1,6 +1,7 @@
-/* Changes of what all designs share: the load, the round trips and the regions. */
+/* Changes of what all designs share: the load, the seed, the round trips and the regions. */
 #include "viz/race/edit.h"
 
+#include "sim/scenario/derive.h"
 #include "sim/scenario/regions.h"
 
 #include <string.h>
@@ -16,6 +17,18 @@ void race_step_load(struct race *race, bool is_more) {
     }
     designs_put(edit_object(edit_workload(&edit), "arrivals"), strrchr(json_get(control, "path")->valuestring, '.') + 1,
                 value);
+    edit_commit(&edit);
+}
+
+void race_step_seed(struct race *race, bool is_more) {
+    const uint64_t seed = race->sides[0].scenario->seed;
+    struct edit edit;
+    edit_begin(race, &edit);
+    if (seed == (is_more ? UINT64_MAX : 0)) {
+        edit_refuse(&edit, "The seed cannot go further.");
+        return;
+    }
+    derive_set_seed(edit.root, is_more ? seed + 1 : seed - 1);
     edit_commit(&edit);
 }
 

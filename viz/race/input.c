@@ -83,6 +83,8 @@ void race_press(struct race *race, enum player_key key) {
         leave(race);
     } else if (key == PLAYER_PAUSE) {
         race_toggle_play(race);
+    } else if (key == PLAYER_NEXT_SEED || key == PLAYER_LAST_SEED) {
+        race_step_seed(race, key == PLAYER_NEXT_SEED);
     } else if (key == PLAYER_FORTH || key == PLAYER_BACK) {
         race_seek(race, race_now(race) + (key == PLAYER_FORTH ? SIM_SECOND : -SIM_SECOND) / 2);
     } else if (key == PLAYER_ERASE || key == PLAYER_SAVE || (key == PLAYER_HELP && !was_open)) {
@@ -122,6 +124,9 @@ static void act(struct race *race, const struct canvas_target *target, struct po
         break;
     case RACE_LOAD_STEP:
         race_step_load(race, which == 1);
+        break;
+    case RACE_SEED_STEP:
+        race_step_seed(race, which == 1);
         break;
     case RACE_INSIDE:
         race_unfold(race, !race->is_unfolded);

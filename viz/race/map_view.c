@@ -1,5 +1,6 @@
 /* Draws one design on its map. */
 #include "sim/base/memory.h"
+#include "sim/run/words/names.h"
 #include "viz/charts/map/map_wall.h"
 #include "viz/charts/node_mark.h"
 #include "viz/race/race_internal.h"
@@ -27,10 +28,6 @@ struct view {
 
 /* ---- Positions ---- */
 
-static struct point on_canvas(struct rect area, struct point at) {
-    return (struct point){area.x + at.x, area.y + at.y};
-}
-
 static struct point on_map(const struct race *race, uint32_t side, node_id endpoint) {
     const uint32_t place = race->map->place_of[side][endpoint];
     if (endpoint >= race->sides[side].scenario->node_count) {
@@ -40,7 +37,7 @@ static struct point on_map(const struct race *race, uint32_t side, node_id endpo
 }
 
 struct point endpoint_point(const struct race *race, uint32_t side, node_id endpoint) {
-    return on_canvas(race->layout.sides[side].map, on_map(race, side, endpoint));
+    return map_on_canvas(race->layout.sides[side].map, on_map(race, side, endpoint));
 }
 
 static struct wall_end end_of(const struct view *view, node_id endpoint) {
@@ -157,7 +154,7 @@ static void draw_round_trip(struct view *view, uint32_t a, uint32_t b) {
     const struct phrase time = stopwatch_words(view->map->round_trips[view->side][a][b]);
     const struct way way = link_between(view, a, b);
     const struct point best =
-        way.is_detour ? along(view, &way, 0.5) : on_canvas(view->area, view->map->links[a][b].label);
+        way.is_detour ? along(view, &way, 0.5) : map_on_canvas(view->area, view->map->links[a][b].label);
     struct rect box = race_pill_box(view->canvas, best, TYPE_AXIS, time.text);
     double least = label_trouble(view, box);
     for (size_t i = 0; i < sizeof shares / sizeof shares[0] && least > 0; i++) {
@@ -218,6 +215,10 @@ static struct point mark_cut_links(const struct view *view, uint32_t fault) {
 
 /* ---- Places ---- */
 
+struct phrase race_node_name(const struct scenario *scenario, node_id node) {
+    return scenario->system_count > 1 ? node_name(scenario, node) : names_node(scenario, node);
+}
+
 /* A node without the key shows the first letters of its system, if there are several. */
 static struct phrase node_text(const struct view *view, const struct node_state *state, double radius) {
     const struct scenario *scenario = view->own->scenario;
@@ -245,7 +246,7 @@ static void draw_node(const struct view *view, node_id node) {
     struct canvas *canvas = view->canvas;
     const struct node_state *state = &view->states[node];
     const struct point at = endpoint_point(view->race, view->side, node);
-    const double radius = map_node_radius(view->map, view->map->place_of[view->side][node]);
+    const double radius = view->map->radius;
     const struct phrase text = node_text(view, state, radius);
     const bool has_peers = node_system(view->own->scenario, node)->nodes > 1;
     struct node_mark mark = {.look = {state->is_up, state->is_paused, has_peers ? state->role : ROLE_NONE},
@@ -256,8 +257,13 @@ static void draw_node(const struct view *view, node_id node) {
     if (state->countdown.due > view->now && state->countdown.whole > 0) {
         mark.time_left = (double)(state->countdown.due - view->now) / (double)state->countdown.whole;
     }
-    canvas_circle(canvas, at.x, at.y, radius + 4, pen_fill(INK_PAPER, 1));
+    canvas_circle(canvas, at.x, at.y, radius, pen_fill(INK_PAPER, 1));
     node_mark_draw(canvas, at, radius, &mark, 1);
+    if (view->map->places[view->map->place_of[view->side][node]].nodes[view->side] > 1) {
+        const struct point below = map_text_point(view->map, view->area, on_map(view->race, view->side, node), 0);
+        canvas_text(canvas, below.x, below.y, ANCHOR_MIDDLE, TYPE_AXIS, INK_TEXT,
+                    map_node_name(view->map, race_node_name(view->own->scenario, node).text));
+    }
     if (is_troubled(view, node)) {
         canvas_circle(canvas, at.x - radius, at.y - radius * 0.6, 8, pen_fill(INK_VERMILION, 1));
         canvas_text(canvas, at.x - radius, at.y - radius * 0.6, ANCHOR_MIDDLE, TYPE_SMALL_STRONG, INK_ON_BLUE, "!");
@@ -266,25 +272,24 @@ static void draw_node(const struct view *view, node_id node) {
 }
 
 static void draw_user(const struct view *view, uint32_t place) {
-    const struct point at = on_canvas(view->area, map_user_point(view->map, place));
-    race_target(view->canvas, map_draw_user(view->canvas, at), RACE_USER, view->side, place);
+    const struct point at = map_on_canvas(view->area, map_user_point(view->map, place));
+    const double scale = view->map->is_on_earth ? 1 : 0.7;
+    map_draw_user(view->canvas, at, scale, INK_TEXT);
+    race_target(view->canvas, (struct rect){at.x - 22 * scale, at.y - 16, 44 * scale, 34}, RACE_USER, view->side,
+                place);
 }
 
 static void draw_name(const struct view *view, uint32_t place) {
     const struct map_place *it = &view->map->places[place];
-    const struct rect box = box_of(view, place);
-    const double width = fmin(canvas_measure(view->canvas, TYPE_STRONG, it->label), box.width - 8) + 8;
-    const struct rect plate = {box.x + (box.width - width) / 2, box.y + 1, width, 20};
     const bool is_used = it->nodes[view->side] + it->clients[view->side] > 0;
-    canvas_rounded(view->canvas, plate, 6, pen_fill(INK_PAPER, 0.85));
-    canvas_text_within(view->canvas, box.x + box.width / 2, box.y + 11, box.width, ANCHOR_MIDDLE, TYPE_STRONG,
-                       is_used ? INK_TEXT : INK_FAINT, it->label);
+    const struct rect name = map_draw_title(view->canvas, view->map, view->area, place, is_used ? INK_TEXT : INK_FAINT);
+    const struct rect plate = {name.x - 4, name.y - 3, name.width + 8, 20};
     race_target(view->canvas, plate, RACE_PLACE, view->side, place);
 }
 
 /* A place that had to make room points to where it is. */
 static void draw_pin(const struct view *view, const struct map_place *place) {
-    const struct point at = on_canvas(view->area, place->at), there = on_canvas(view->area, place->on_earth);
+    const struct point at = map_on_canvas(view->area, place->at), there = map_on_canvas(view->area, place->on_earth);
     if (view->map->projection.x_scale > 0 && hypot(at.x - there.x, at.y - there.y) > view->map->radius + 8) {
         canvas_line(view->canvas, at.x, at.y, there.x, there.y, (struct pen){INK_FAINT, 1, 0.5, 1.5});
         canvas_circle(view->canvas, there.x, there.y, 2.5, pen_fill(INK_FAINT, 1));
@@ -601,14 +606,14 @@ static void draw_stroke(const struct view *view) {
     const struct stroke *stroke = &view->race->stroke;
     struct point *points = memory_new(stroke->count, sizeof *points);
     for (uint32_t i = 0; i < stroke->count; i++) {
-        points[i] = on_canvas(view->area, stroke->points[i]);
+        points[i] = map_on_canvas(view->area, stroke->points[i]);
     }
     canvas_path(view->canvas, points, stroke->count, false, pen_line(INK_VERMILION, 3.5));
     free(points);
 }
 
 void map_draw(struct canvas *canvas, const struct race *race, uint32_t side) {
-    struct walls walls = {.map = race->map, .has_answers = true};
+    struct walls walls = {.map = race->map};
     struct view view = {.canvas = canvas,
                         .walls = &walls,
                         .race = race,
@@ -636,6 +641,9 @@ void map_draw(struct canvas *canvas, const struct race *race, uint32_t side) {
         }
     }
     draw_links(&view, draw_link);
+    for (uint32_t place = 0; place < view.map->count; place++) {
+        map_draw_card(canvas, view.map, view.area, place);
+    }
     draw_trails(&view, newest);
     for (uint32_t i = 0, ring = 0; i < wall_count; i++) {
         const struct canvas_target target = {

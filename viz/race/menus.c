@@ -83,6 +83,7 @@ static void offer_round_trips(const struct race *race, struct menu *menu) {
             add_choice(menu, phrase_time(time).text, (struct menu_choice){.action = DO_ROUND_TRIP, .number = time});
         }
     }
+    add_choice(menu, "Cut this link", (struct menu_choice){.action = DO_CUT_LINK});
 }
 
 static void offer_designs(const struct race *race, struct menu *menu) {
@@ -242,6 +243,9 @@ void menu_choose(struct race *race, uint32_t index) {
     case DO_CUT_OFF:
         is_cut[choice.number] = true;
         race_cut(race, is_cut);
+        break;
+    case DO_CUT_LINK:
+        race_cut_link(race, menu->subject / MOST_PLACES, menu->subject % MOST_PLACES);
         break;
     case DO_REMOVE_REGION:
         race_remove_region(race, menu->subject);

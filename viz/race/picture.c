@@ -10,7 +10,7 @@ enum {
     WORLD_HEIGHT = 44,
     WORDS_HEIGHT = 70,
     PHONE_WORDS_HEIGHT = 92,
-    TIMELINE_HEIGHT = 66,
+    TIMELINE_HEIGHT = 80,
     TIMELINE_FROM = 700, /* a lower window has none */
     FOOT_HEIGHT = 34,
     PHONE_FOOT_HEIGHT = 76,
@@ -46,7 +46,7 @@ void race_pill(struct canvas *canvas, struct rect box, enum type_style style, en
 
 double race_scale(const struct race *race, double width, double height) {
     if (race->inside != NULL) {
-        return toolbar_scale(width, height);
+        return toolbar_player_scale(width, height);
     }
     if (width < STACKED_BELOW && height > width) {
         return 1;
@@ -83,6 +83,7 @@ static struct race_layout lay_out_stacked(const struct race *race, double width)
             lay_out_side(race, (struct rect){PHONE_MARGIN, y + 12, inner, side}, CONTROLS_ROOM, PHONE_WORDS_HEIGHT);
         y += side + 16;
     }
+    y += 32; /* for the seed */
     layout.timeline = (struct rect){PHONE_MARGIN, y + 8, inner, TIMELINE_HEIGHT};
     layout.foot = (struct rect){PHONE_MARGIN, y + 8 + TIMELINE_HEIGHT, inner, PHONE_FOOT_HEIGHT};
     layout.height = layout.foot.y + layout.foot.height;
@@ -91,11 +92,11 @@ static struct race_layout lay_out_stacked(const struct race *race, double width)
 
 static struct race_layout lay_out_wide(const struct race *race, struct canvas *canvas) {
     const double width = canvas_width(canvas), height = canvas_height(canvas), inner = width - 2 * MARGIN;
-    const double column = width / race->side_count, world = fmin(inner - 500, 470);
+    const double column = width / race->side_count, world = fmin(inner - 370, 590);
     const double least_height = TIMELINE_FROM + (race->map->count > CROWDED_FROM ? 150 : 0);
     struct race_layout layout = {.has_timeline = height >= least_height, .height = height};
     layout.bar = (struct rect){MARGIN, 0, inner, TOOLBAR_HEIGHT};
-    layout.world = (struct rect){MARGIN + inner - 330 - world, 0, world, TOOLBAR_HEIGHT};
+    layout.world = (struct rect){MARGIN + inner - 295 - world, 0, world, TOOLBAR_HEIGHT};
     layout.foot = (struct rect){MARGIN, height - FOOT_HEIGHT, inner, FOOT_HEIGHT};
     layout.timeline = (struct rect){MARGIN, layout.foot.y - TIMELINE_HEIGHT, inner, TIMELINE_HEIGHT};
     const double bottom = layout.has_timeline ? layout.timeline.y - 6 : layout.foot.y, top = TOOLBAR_HEIGHT + 10;
@@ -186,7 +187,7 @@ static void draw_rules(struct canvas *canvas, const struct race *race) {
 static void draw_foot(struct canvas *canvas, const struct race *race) {
     static const char *const hints[] = {"Click a user to send a request  ·  draw a line between regions to cut the "
                                         "network  ·  click a node to crash it  ·  "
-                                        "click a round trip to change it  ·  click the timeline to go back",
+                                        "click a round trip to change or cut it  ·  click the timeline to go back",
                                         "Click a user to send a request  ·  draw a line between regions to cut the "
                                         "network  ·  click a node to crash it",
                                         NULL};
@@ -238,11 +239,13 @@ static void draw_help(struct canvas *canvas) {
         {"Cut the network", "Draw a line between regions, or click a region’s name. Click the wall to heal it."},
         {"Stale reads", "A read is stale if it misses a write that was acknowledged before the read began."},
         {"Settings", "A change repeats the run to the same moment, with your requests and faults."},
-        {"Regions", "Click a round trip to change it, the map to add a region, or a name to remove one."},
+        {"Regions",
+         "Click a round trip to change it or to cut that link, the map to add a region, or a name to remove one."},
         {"The table",
          "Median times, requests not served and stale reads of all requests that ended in the last 2 s. Those that "
          "wait for unusually long are named too."},
-        {"One run", "The race shows one seed. Elections and losses differ between seeds; “Compare all” pools 20."},
+        {"One run",
+         "The race shows one seed at a time. Elections and losses differ between seeds; “Compare all” pools 20."},
         {"Time", "The clock waits until you act. Space plays or pauses; the arrow keys and the timeline move it."},
         {"Save",
          "Writes a scenario that “spacelike compare” and “spacelike run” repeat. Keys: K saves, Delete undoes."},
@@ -263,7 +266,15 @@ bool race_needs_canvas(const struct race *race) {
 static void draw_ground(struct race *race, struct canvas *canvas) {
     const bool is_stacked = canvas_width(canvas) < STACKED_BELOW;
     race->layout = is_stacked ? lay_out_stacked(race, canvas_width(canvas)) : lay_out_wide(race, canvas);
-    map_lay_out(race->map, canvas, race->layout.sides[0].map.width, race->layout.sides[0].map.height);
+    double name_width = 0;
+    for (uint32_t side = 0; side < race->side_count; side++) {
+        const struct scenario *scenario = race->sides[side].scenario;
+        for (node_id node = 0; node < scenario->node_count; node++) {
+            name_width = fmax(name_width, canvas_measure(canvas, TYPE_STRONG, race_node_name(scenario, node).text));
+        }
+    }
+    race->map->is_race = true;
+    map_lay_out(race->map, canvas, race->layout.sides[0].map, name_width);
     for (uint32_t side = 0; side < race->side_count; side++) {
         land_draw(canvas, race->map, race->layout.sides[side].map);
     }

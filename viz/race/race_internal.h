@@ -38,6 +38,7 @@ enum race_item {
     RACE_SETTING_STEP, /* 2 * control, plus 1 for more */
     RACE_SETTING,
     RACE_LOAD_STEP,
+    RACE_SEED_STEP,
     RACE_ADD_REGION,
     RACE_INSIDE,
     RACE_PLAYER,
@@ -51,6 +52,7 @@ enum choice_action {
     DO_READ,
     DO_CRASH_OR_RESTART,
     DO_CUT_OFF,
+    DO_CUT_LINK,
     DO_REMOVE_REGION,
     DO_ADD_REGION,
     DO_ROUND_TRIP,
@@ -188,7 +190,8 @@ bool race_is_playing(const struct race *race);
 
 sim_time race_fault_time(const struct race *race); /* for how long a fault that begins now is worth watching */
 void race_send(struct race *race, uint32_t place, bool is_write);
-void race_cut(struct race *race, const bool *is_cut); /* by place */
+void race_cut(struct race *race, const bool *is_cut);          /* by place */
+void race_cut_link(struct race *race, uint32_t a, uint32_t b); /* between two places */
 void race_heal(struct race *race, uint32_t side, uint32_t fault);
 void race_crash_or_restart(struct race *race, uint32_t side, node_id node);
 
@@ -204,6 +207,7 @@ struct phrase race_shown_name(const struct race *race, uint32_t side);
 void race_put_designs_first(struct race *race); /* so that the saved file opens with them */
 
 void race_step_load(struct race *race, bool is_more);
+void race_step_seed(struct race *race, bool is_more);
 void race_set_round_trip(struct race *race, uint32_t a, uint32_t b, sim_time time);
 void race_add_region(struct race *race, const char *name);
 void race_remove_region(struct race *race, uint32_t place);
@@ -268,6 +272,7 @@ struct rect race_pill_box(struct canvas *canvas, struct point middle, enum type_
 void race_pill(struct canvas *canvas, struct rect box, enum type_style style, enum ink ink, const char *text);
 
 bool race_has_links_on_map(const struct race *race); /* the table is too narrow for "Look inside" */
+struct phrase race_node_name(const struct scenario *scenario, node_id node); /* in its card */
 void map_draw(struct canvas *canvas, const struct race *race, uint32_t side);
 struct point endpoint_point(const struct race *race, uint32_t side, node_id endpoint); /* on the canvas */
 

@@ -3,6 +3,7 @@
 #include "sim/account/service/counting.h"
 #include "sim/base/memory.h"
 #include "sim/scenario/designs.h"
+#include "viz/canvas/axis.h"
 #include "viz/charts/node_mark.h"
 #include "viz/charts/request_lanes.h"
 #include "viz/race/race_internal.h"
@@ -89,6 +90,7 @@ static void count_place(const struct race *race, uint32_t side, uint32_t place, 
             struct request_list *list = it->list == LIST_JUDGED ? &requests.judged[0] : &requests.of[0][it->list];
             list->items = memory_reserve(list->items, list->count, &list->capacity, sizeof *list->items);
             list->items[list->count] = it->request;
+            list->items[list->count].is_held = false;
             list->items[list->count++].has_failed |= it->request.has_waited; /* as in the period of its fault */
         }
     }
@@ -98,27 +100,32 @@ static void count_place(const struct race *race, uint32_t side, uint32_t place, 
 
 /* ---- What the latest fault has cost ---- */
 
-/* "Tokyo", "writes in Tokyo", "2 regions": what was not served in the last seconds of this time. "": all was. */
+/* "did not serve Tokyo", "let 2 regions write, but not read": in the last seconds of this time. "": all was served. */
 static struct phrase unserved_words(const struct race *race, uint32_t side, struct interval time) {
-    struct phrase words = {""};
-    uint32_t count = 0;
+    static const char *const verbs[2][ACCESS_COUNT] = {{"read", "write"}, {"load pages", "post"}};
+    struct phrase who = {""};
+    uint32_t count = 0, served[ACCESS_COUNT] = {0};
     time.from = time.from > time.until - SCORED_TIME ? time.from : time.until - SCORED_TIME;
     for (uint32_t place = 0; place < race->map->count; place++) {
         struct period_cells counts = {0};
         count_place(race, side, place, time, &counts);
-        const bool reads = cell_failed_share(&counts.cells[0][ACCESS_READ]) < NOT_SERVED_SHARE;
-        const bool writes = cell_failed_share(&counts.cells[0][ACCESS_WRITE]) < NOT_SERVED_SHARE;
-        const bool has_reads = reads && counts.cells[0][ACCESS_READ].asked > 0;
-        if (!reads || !writes) {
-            words = phrase_of("%s%s",
-                              !has_reads           ? ""
-                              : race_is_feed(race) ? "posts in "
-                                                   : "writes in ",
-                              race->map->places[place].label);
-            count++;
+        const struct cell *cells = counts.cells[0];
+        if (fmax(cell_failed_share(&cells[ACCESS_READ]), cell_failed_share(&cells[ACCESS_WRITE])) < NOT_SERVED_SHARE) {
+            continue;
+        }
+        count++;
+        who = count > 1 ? phrase_of("%u regions", count) : phrase_of("%s", race->map->places[place].label);
+        for (int access = 0; access < ACCESS_COUNT; access++) {
+            served[access] += cells[access].asked > 0 && cell_failed_share(&cells[access]) < NOT_SERVED_SHARE;
         }
     }
-    return count > 1 ? phrase_of("%u regions", count) : words;
+    for (int access = 0; access < ACCESS_COUNT && count > 0; access++) {
+        if (served[access] == count) {
+            const char *const *own = verbs[race_is_feed(race)];
+            return phrase_of("let %s %s, but not %s", who.text, own[access], own[1 - access]);
+        }
+    }
+    return count > 0 ? phrase_of("did not serve %s", who.text) : who;
 }
 
 /* Whether a request of this time has failed so far, or waited for unusually long. */
@@ -140,8 +147,10 @@ static struct phrase service_words(const struct race *race, uint32_t side, const
                                               fault->stopped_regions == 1, "");
     const char *where = fault->stopped_regions > 0 ? regions.text : "";
     const double now_s = (double)race_now(race) / 1e9, stop_ends_s = fault->stop.from_s + fault->stop.length_s;
+    /* Beside users that are cut off, the step to a farther replica is not worth a word. */
+    const double least_s = fault->cuts_off_users && fault->stopped_regions > 0 ? PAUSE_S : NOTICED_STOP_S;
     const bool has_stop =
-        fault->stop.length_s >= NOTICED_STOP_S && fault->stop.from_s < now_s && stop_ends_s > (double)fault->from / 1e9;
+        fault->stop.length_s >= least_s && fault->stop.from_s < now_s && stop_ends_s > (double)fault->from / 1e9;
     if (has_stop && now_s < stop_ends_s) {
         return phrase_of("has stopped%s for %s so far", where, phrase_seconds(now_s - fault->stop.from_s).text);
     }
@@ -149,8 +158,7 @@ static struct phrase service_words(const struct race *race, uint32_t side, const
         phrase_of("stopped%s for %s", where, phrase_seconds(has_stop ? fault->stop.length_s : 0).text);
     const struct phrase unserved = fault->cuts_off_users ? unserved_words(race, side, time) : (struct phrase){""};
     if (unserved.text[0] != '\0') {
-        return phrase_of("%s%sdid not serve %s", has_stop ? stop.text : "", has_stop ? ", and then " : "",
-                         unserved.text);
+        return phrase_of("%s%s%s", has_stop ? stop.text : "", has_stop ? ", and then " : "", unserved.text);
     }
     if (has_stop) {
         return stop;
@@ -320,12 +328,26 @@ static double names_width(struct canvas *canvas, const struct race *race) {
     return width;
 }
 
+static void draw_ticks(struct canvas *canvas, const struct race *race, struct rect plot) {
+    const struct chart_axis axis = axis_exact(UNIT_SECONDS, NULL, 0, fact_seconds(race_duration(race)));
+    struct tick ticks[AXIS_MOST_TICKS];
+    const uint32_t count = axis_ticks(&axis, plot.width, 90, ticks);
+    for (uint32_t i = 0; i < count; i++) {
+        const double share = axis_place(&axis, ticks[i].value), x = plot.x + plot.width * share,
+                     y = plot.y + plot.height;
+        canvas_line(canvas, x, y, x, y + 3, pen_line(INK_FAINT, 1));
+        if (ticks[i].is_major) {
+            canvas_text(canvas, x, y + 10, share > 0.97 ? ANCHOR_END : ANCHOR_MIDDLE, TYPE_AXIS, INK_FAINT,
+                        ticks[i].label);
+        }
+    }
+}
+
 void race_timeline_draw(struct canvas *canvas, const struct race *race) {
     enum { BAND_HEIGHT = 17, DOTS_HEIGHT = 10, KEY_HEIGHT = 13 };
     const struct rect area = race->layout.timeline;
     const double names = names_width(canvas, race), top = area.y + DOTS_HEIGHT;
-    const struct rect axis = {area.x + names, top, area.width - names, area.height - DOTS_HEIGHT - KEY_HEIGHT};
-    const struct phrase seed = phrase_of("seed %llu", (unsigned long long)race->sides[0].scenario->seed);
+    const struct rect axis = {area.x + names, top, area.width - names, area.height - DOTS_HEIGHT - 2 * KEY_HEIGHT - 1};
     const double lane_height = (axis.height - BAND_HEIGHT) / race->side_count, x = x_of(race, axis, race_now(race));
     struct lanes_view view = {
         .until = race_duration(race), .is_compact = true, .patience = race->sides[0].recording->patience};
@@ -340,12 +362,11 @@ void race_timeline_draw(struct canvas *canvas, const struct race *race) {
         stalest = view.marks->stale_count > 0 ? side : stalest;
     }
     view.marks = race->sides[stalest].recording->marks;
-    request_lanes_key(canvas, (struct rect){axis.x, axis.y + axis.height + 3, axis.width, KEY_HEIGHT}, &view, NULL);
+    request_lanes_key(canvas, (struct rect){axis.x, axis.y + axis.height + KEY_HEIGHT + 5, axis.width, KEY_HEIGHT},
+                      &view, NULL);
     canvas_rect(canvas, (struct rect){x, top + BAND_HEIGHT, axis.x + axis.width - x + 1, axis.height - BAND_HEIGHT},
                 pen_fill(INK_PAPER, 0.68)); /* what is still to come */
-    canvas_text(canvas, area.x, top + BAND_HEIGHT / 2.0, ANCHOR_START, TYPE_AXIS, INK_FAINT,
-                race->layout.is_stacked ? seed.text
-                                        : phrase_of("%s, %s", phrase_clock(race_duration(race)).text, seed.text).text);
+    draw_ticks(canvas, race, axis);
     if (x_of(race, axis, race->sides[0].scenario->warmup) - axis.x > 60) {
         canvas_text(canvas, axis.x + 4, top + (BAND_HEIGHT + axis.height) / 2, ANCHOR_START, TYPE_AXIS, INK_FAINT,
                     "warm-up");

@@ -84,6 +84,13 @@ struct phrase race_fault_words(const struct race *race, uint32_t side, const str
     const bool is_split = config->form != PARTITION_RING && config->form != PARTITION_LINKS &&
                           config->form != PARTITION_BRIDGE && config->form != PARTITION_ONE_WAY &&
                           config->group_count <= 2;
+    uint32_t ends = 0;
+    for (node_id id = 0; id < scenario->endpoint_count && fault->cuts != NULL; id++) {
+        ends |= (uint32_t)(fault->cuts[id] != 0) << race->map->place_of[side][id];
+    }
+    if (config->form == PARTITION_LINKS && __builtin_popcount(ends) == 2) {
+        return phrase_of("A link between %s is cut", list_places(race, ends).text);
+    }
     if (config->kind == FAULT_PARTITION && (!is_split || hit == 0)) {
         return phrase_of("%s", hit == 0 ? "A cut hits nothing" : "Some links are cut");
     }

@@ -1,17 +1,24 @@
 #include "viz/run/counterexample.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
+#include "sim/base/range.h"
+#include "sim/base/room.h"
 #include "sim/check/checks.h"
 #include "sim/check/invariant/illegal_step.h"
+#include "sim/check/linear/linear.h"
+#include "sim/run/claims.h"
 #include "sim/run/words/check_words.h"
 #include "sim/run/words/goals.h"
 #include "sim/run/words/names.h"
+#include "viz/run/blame.h"
 #include "viz/run/message_names.h"
 
 #include <assert.h>
 #include <ctype.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 static_assert((int)ILLEGAL_STEP_FACTS <= (int)COUNTEREXAMPLE_STATES, "there is room for all facts of a step");
@@ -40,6 +47,7 @@ static void tell_step(struct counterexample *it, const struct run *run, const st
     it->headline = named(run, phrase_of("%s", step->deed.text));
     it->explanation = phrase_of("%s.", step->danger);
     it->rule = phrase_of("The rule (%s): %s.", step->rule->source, step->rule->words);
+    it->is_of_step = true;
     it->node = step->node;
     it->culprit = step->culprit;
     add_cause(it, it->at, true, it->headline);
@@ -68,32 +76,60 @@ static const char *earlier_words(const struct run *run, const struct run_check *
     return NULL;
 }
 
-/* Copies that differ have no culprit. */
+/* An invariant compares nodes, and does not know which of them is wrong. Only two are rules for a single node. */
 static void tell_nodes(struct counterexample *it, const struct run *run, const struct facts *facts) {
-    const struct check_result *result = &it->check->result;
+    const struct check_result *result = &it->result;
     if (result->event_count == 0 || result->events[0].who >= facts->node_count || result->kind == VIOLATION_DIVERGED) {
         return;
     }
-    it->node = it->culprit = result->events[0].who;
-    it->states[it->state_count++] = it->explanation;
+    it->node = result->events[0].who;
+    const char *words = earlier_words(run, it->check);
+    if (strcmp(it->check->name, invariant_name(INVARIANT_LEADER_APPEND_ONLY)) == 0) {
+        it->culprit = it->node;
+    } else if (strcmp(it->check->name, invariant_name(INVARIANT_PROMISES_KEPT)) == 0 && words != NULL) {
+        const bool is_counted_later = strstr(words, "goes back") != NULL;
+        it->culprit = result->events[is_counted_later].who;
+    }
     const struct verdict_event *earlier = &result->events[1];
-    if (result->event_count > 1 && !earlier->is_client && earlier->who < facts->node_count) {
-        it->other = earlier->who != it->node ? earlier->who : NODE_NONE;
-        const char *words = earlier_words(run, it->check);
-        if (words != NULL) {
-            add_cause(it, earlier->at, true, phrase_of("%s %s", fact_node_name(facts, earlier->who), words));
-        }
+    if (result->event_count > 1 && !earlier->is_client && earlier->who < facts->node_count && words != NULL) {
+        add_cause(it, earlier->at, true, phrase_of("%s %s", fact_node_name(facts, earlier->who), words));
     }
 }
 
 /* ---- Of operations ---- */
+
+/* The check of linearizability stops at any key that fails. This replaces its result by the earliest violation. */
+static void find_earliest_read(const struct run *run, struct run_check *check) {
+    const struct history *whole = load_checker_history(run->load);
+    struct history before = {.operations = memory_new(whole->count, sizeof *before.operations)};
+    const struct linear_options options = {.max_steps = claims_most_steps(run)};
+    struct check_result result = check->result;
+    do {
+        check->result = result;
+        for (before.count = 0; before.count < whole->count && whole->operations[before.count].invoked < result.at;
+             before.count++) {
+            struct operation *it = &before.operations[before.count];
+            *it = whole->operations[before.count];
+            if (it->completed >= result.at) {
+                it->completed = SIM_NEVER;
+                it->outcome = OUTCOME_INFO;
+            }
+        }
+        result = linear_check(&before, check->workload, &options, NULL);
+    } while (result.verdict == VERDICT_VIOLATED && result.at >= 0 && result.at < check->result.at);
+    free(before.operations);
+}
 
 /* The operations that the counterexample names, in the order of their requests. Returns their number. */
 static uint32_t find_operations(const struct facts *facts, const struct check_result *result,
                                 const struct operation *found[VERDICT_EVENTS]) {
     uint32_t count = 0;
     for (const struct operation *it = facts->operations; it < facts->operations + facts->operation_count; it++) {
-        for (uint32_t i = 0; i < result->event_count && count < VERDICT_EVENTS; i++) {
+        bool has_key = result->key_count == 0 || operation_kinds[it->kind].family != FAMILY_REGISTERS;
+        for (uint32_t i = 0; i < result->key_count; i++) {
+            has_key = has_key || result->keys[i] == it->key;
+        }
+        for (uint32_t i = 0; i < result->event_count && count < VERDICT_EVENTS && has_key; i++) {
             const struct verdict_event *event = &result->events[i];
             const bool is_sent = event->at == it->invoked && result->key_count > 0 &&
                                  (it->outcome != OUTCOME_OK || !operation_kinds[it->kind].reads || i == 0);
@@ -160,7 +196,7 @@ static void tell_read(struct counterexample *it, const struct run *run, const st
     if (rival == NULL) {
         return;
     }
-    it->explanation = phrase_of("%s.", it->headline.text);
+    it->explanation = (struct phrase){""};
     const struct phrase start = phrase_of("A read of key %" PRIu64 " returns", read->key);
     if (rival->kind == OP_WRITE) {
         it->headline = phrase_of("%s %s, although %s was acknowledged", start.text, value.text, other.text);
@@ -175,17 +211,110 @@ static void tell_read(struct counterexample *it, const struct run *run, const st
 static void tell_operations(struct counterexample *it, const struct run *run, const struct facts *facts) {
     enum { MOST_TOLD = 7 };
     const struct operation *operations[VERDICT_EVENTS];
-    const uint32_t count = find_operations(facts, &it->check->result, operations);
+    const uint32_t count = find_operations(facts, &it->result, operations);
     for (uint32_t i = count; i-- > 0 && count - i <= MOST_TOLD;) {
         const struct operation *operation = operations[i];
         const bool is_over = operation->outcome == OUTCOME_OK && operation->completed <= it->at;
         add_cause(it, is_over ? operation->completed : operation->invoked, true,
                   operation_words(run, facts, operation, is_over));
         if (is_over && operation->completed == it->at && operation->kind == OP_READ && it->state_count == 0) {
-            it->node = it->culprit = operation->served_by < facts->node_count ? operation->served_by : NODE_NONE;
+            it->node = operation->served_by < facts->node_count ? operation->served_by : NODE_NONE;
             tell_read(it, run, operation, operations, count);
         }
     }
+}
+
+/* ---- From the harm to the step ---- */
+
+/* A page has no room for a second large run. */
+static bool can_repeat(void) {
+    return !range_is_scarce() || room_for_state() <= range_affordable(ROOM_FOR_STATE);
+}
+
+static int by_completion(const void *a, const void *b) {
+    const struct operation *one = *(const struct operation *const *)a, *other = *(const struct operation *const *)b;
+    return compare_then(compare_int64s(&one->completed, &other->completed), (one > other) - (one < other));
+}
+
+/* Among the writes that the check names, or among all if it names none. */
+static bool find_early_reply(const struct counterexample *it, const struct run *run, const struct facts *facts,
+                             struct illegal_step *step) {
+    const struct operation **writes =
+        memory_new(facts->operation_count + (size_t)VERDICT_EVENTS, sizeof(const struct operation *));
+    const uint32_t named_count = find_operations(facts, &it->result, writes);
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < (named_count > 0 ? named_count : facts->operation_count); i++) {
+        const struct operation *one = named_count > 0 ? writes[i] : &facts->operations[i];
+        if (one->kind != OP_READ && one->outcome == OUTCOME_OK && one->completed <= it->at &&
+            one->served_by < facts->node_count) {
+            writes[count++] = one;
+        }
+    }
+    qsort(writes, count, sizeof(const struct operation *), by_completion);
+    const bool is_found = count > 0 && blame_find_early_reply(run, writes, count, step) != NULL;
+    free(writes);
+    return is_found;
+}
+
+/* Only Raft and Paxos have rules about steps. With several systems, a step of one may not cause the harm. */
+static void go_back_to_step(struct counterexample *it, const struct run *run, const struct facts *facts) {
+    struct illegal_step step;
+    if (!can_repeat() || facts->system_count > 1 ||
+        !text_has_word("raft paxos", run->scenario->systems[0].model->name)) {
+        return;
+    }
+    const bool is_of_clients = check_find(it->check->name)->evidence != CHECK_PROBES;
+    if (!blame_find_step(run, it->at, &step) && !(is_of_clients && find_early_reply(it, run, facts, &step))) {
+        return;
+    }
+    const struct phrase harm = is_of_clients ? phrase_of("%s.", it->headline.text) : it->explanation;
+    const struct phrase when =
+        step.deed.at < it->at ? phrase_of("%s later", phrase_time(it->at - step.deed.at).text) : phrase_of("at once");
+    it->at = step.deed.at;
+    it->state_count = it->causes.count = 0;
+    tell_step(it, run, &step);
+    it->explanation = phrase_of("Harm follows %s: %s", when.text, harm.text);
+}
+
+static bool is_time_of_fault(const struct facts *facts, sim_time at) {
+    for (uint32_t i = 0; i < facts->fault_count; i++) {
+        if (facts->faults[i].from == at || facts->faults[i].until == at) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The same words come again, or the check tells of the same node at the same moment. */
+static bool is_repeated(const struct story_line *line, const struct story_line *later) {
+    const bool has_same_subject = strncmp(line->text, later->text, strcspn(line->text, " ") + 1) == 0;
+    return strcmp(line->text, later->text) == 0 || (later->is_violation && later->at == line->at && has_same_subject);
+}
+
+/* A fault is no cause if the same happens without it. Of a line that repeats, the last is enough. The headline already
+ * has the words of the last line. */
+static void trim_causes(struct counterexample *it, const struct run *run, const struct facts *facts) {
+    const struct operation *operations[VERDICT_EVENTS];
+    const bool is_of_read =
+        !it->is_of_step && it->state_count > 0 && facts->fault_count > 0 && facts->faults[0].from <= it->at;
+    const bool spares_faults =
+        is_of_read && can_repeat() &&
+        blame_spares_faults(run, operations, find_operations(facts, &it->result, operations), it->at);
+    struct story *causes = &it->causes;
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < causes->count; i++) {
+        bool is_needless = spares_faults && is_time_of_fault(facts, causes->lines[i].at);
+        for (uint32_t later = i + 1; later + 1 < causes->count; later++) {
+            is_needless = is_needless || is_repeated(&causes->lines[i], &causes->lines[later]);
+        }
+        if (causes->lines[i].is_violation || !is_needless) {
+            causes->lines[kept++] = causes->lines[i];
+        }
+    }
+    assert(kept > 0);
+    causes->count = kept;
+    snprintf(causes->lines[kept - 1].text, sizeof causes->lines[0].text, "%s",
+             it->is_of_step ? "the wrong step" : "the violation");
 }
 
 /* ---- The whole ---- */
@@ -216,41 +345,49 @@ struct counterexample *counterexample_of(const struct run *run, const struct fac
         return NULL;
     }
     const struct check *row = check_find(first->name);
-    const struct check_result *result = &first->result;
+    struct run_check earliest = *first;
+    if (strcmp(first->name, "linearizable") == 0 && run->scenario->workload_count == 1) {
+        find_earliest_read(run, &earliest);
+    }
+    const struct check_result *result = &earliest.result;
     const struct phrase missed = check_missed_words(run, first, goal_text_of_check(run, first));
     const bool is_of_clients = result->event_count > 0 && result->events[0].is_client;
     struct counterexample *it = memory_new(1, sizeof *it);
     it->check = first;
-    it->at = time_of(run, first);
-    it->node = it->culprit = it->other = NODE_NONE;
+    it->result = *result;
+    it->at = time_of(run, &earliest);
+    it->node = it->culprit = NODE_NONE;
     if (check_is_of_steps(row)) {
         const struct illegal_step *step = steps_illegal(run->invariants[first->system], (enum step_check)row->variant);
         assert(step != NULL);
         tell_step(it, run, step);
     } else {
         it->headline = phrase_capital(missed.text, run->scenario);
-        it->explanation = first_line(run, first);
+        it->explanation = first_line(run, &earliest);
         it->rule = phrase_of("The rule: %c%s.", tolower((unsigned char)row->meaning[0]), row->meaning + 1);
-        add_cause(it, it->at, true, missed);
+        add_cause(it, it->at, true, it->explanation); /* it names the nodes whose events count */
         if (is_of_clients) {
             tell_operations(it, run, facts);
         } else {
             tell_nodes(it, run, facts);
         }
+        go_back_to_step(it, run, facts);
     }
-    story_add_causes(run, it->at, row->evidence == CHECK_PROBES, &it->causes);
+    story_add_causes(run, it->at, row->evidence == CHECK_PROBES || it->is_of_step, &it->causes);
+    trim_causes(it, run, facts);
     return it;
 }
 
 void counterexample_find_message(struct counterexample *it, const struct facts *facts,
                                  const struct trace_slice *slice) {
-    const struct check_result *result = &it->check->result;
-    if (it->has_message || it->node == NODE_NONE || result->events[0].is_client) {
+    const struct check_result *result = &it->result;
+    if (it->has_message || it->node == NODE_NONE || (!it->is_of_step && result->events[0].is_client)) {
         return;
     }
+    const bool blames_sender = it->culprit != it->node && it->culprit != NODE_NONE;
     for (const struct message_transit *transit = slice->transits; transit < slice->transits + slice->transit_count;
          transit++) {
-        const bool is_from_culprit = it->culprit == it->node || transit->from == it->culprit;
+        const bool is_from_culprit = !blames_sender || transit->from == it->culprit;
         if (transit->to == it->node && transit->ends == it->at && transit->fate == FATE_ARRIVES && is_from_culprit) {
             it->has_message = true;
             it->message = *transit;
@@ -260,7 +397,7 @@ void counterexample_find_message(struct counterexample *it, const struct facts *
         const char *sender =
             it->message.from < facts->node_count ? fact_node_name(facts, it->message.from) : "a client";
         const sim_time after_its_causes = it->message.sent + (it->message.sent < it->at);
-        add_cause(it, after_its_causes, it->culprit != it->node,
+        add_cause(it, after_its_causes, blames_sender,
                   phrase_of("%s sends “%s” to %s", sender, message_name(it->message.type).text,
                             fact_node_name(facts, it->node)));
     }

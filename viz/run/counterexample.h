@@ -1,5 +1,5 @@
-/* What pictures tell of a run's violation. It all comes from the checker's own counterexample: the nodes, operations
- * and facts that its result names. */
+/* What pictures tell of a run's violation. It comes from the checker's own counterexample: the nodes, operations
+ * and facts that its result names. If a broken rule leads to that harm, they tell of the step that breaks it. */
 #ifndef VIZ_RUN_COUNTEREXAMPLE_H
 #define VIZ_RUN_COUNTEREXAMPLE_H
 
@@ -10,12 +10,13 @@ enum { COUNTEREXAMPLE_STATES = 6 };
 
 struct counterexample {
     const struct run_check *check;
-    sim_time at;
+    struct check_result result; /* of that check, at its earliest violation */
+    sim_time at;                /* of the wrong step; or else of the harm */
+    bool is_of_step;
     struct phrase headline, explanation, rule;   /* the explanation may be "" */
     node_id node;                                /* that took the wrong step, or gave the wrong reply; or NODE_NONE */
-    node_id culprit;                             /* whose state makes that wrong; mostly `node` */
-    node_id other;                               /* that it contradicts; or NODE_NONE */
-    struct phrase states[COUNTEREXAMPLE_STATES]; /* of `culprit`; the first one says most */
+    node_id culprit;                             /* that has broken a rule; NODE_NONE: no rule names one */
+    struct phrase states[COUNTEREXAMPLE_STATES]; /* of `culprit`, or else of `node`; the first says most */
     uint32_t state_count;
     bool has_message;
     struct message_transit message; /* that `node` was handling */

@@ -1,6 +1,7 @@
 #include "viz/run/request_marks.h"
 
 #include "sim/account/service/requests.h"
+#include "sim/account/service/stops.h"
 #include "sim/account/service/table.h"
 #include "sim/base/memory.h"
 #include "sim/load/judged.h"
@@ -9,6 +10,7 @@
 
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
 enum { NO_LANE = UINT8_MAX };
 
@@ -72,6 +74,72 @@ static uint8_t *lanes_by_region(const struct run *run, const struct facts *facts
     return lanes;
 }
 
+/* ---- Their stops ---- */
+
+/* Of stops that overlap, the table's stays, or else the longest. */
+static void add_stop(struct request_marks *marks, struct lane_stop stop) {
+    for (uint32_t i = marks->stop_count; i-- > 0;) {
+        const struct lane_stop old = marks->stops[i];
+        if (old.lane == stop.lane && old.from_s < stop.from_s + stop.length_s &&
+            stop.from_s < old.from_s + old.length_s) {
+            const bool are_alike = fmin(old.length_s, stop.length_s) > fmax(old.length_s, stop.length_s) / 2;
+            const uint8_t both = old.accesses | stop.accesses;
+            if (old.is_of_table == stop.is_of_table ? old.length_s > stop.length_s : old.is_of_table) {
+                stop = old;
+            }
+            stop.accesses = are_alike ? both : stop.accesses;
+            marks->stop_count--;
+            memmove(&marks->stops[i], &marks->stops[i + 1], (marks->stop_count - i) * sizeof stop);
+        }
+    }
+    marks->stops = memory_resize(marks->stops, marks->stop_count + (size_t)1, sizeof *marks->stops);
+    uint32_t place = marks->stop_count++;
+    for (; place > 0 && marks->stops[place - 1].length_s < stop.length_s; place--) {
+        marks->stops[place] = marks->stops[place - 1];
+    }
+    marks->stops[place] = stop;
+}
+
+static void add_stops_of_table(struct request_marks *marks, const struct scenario *scenario,
+                               const struct run_cells *cells, uint8_t lane) {
+    const struct fault_periods periods = periods_find(scenario);
+    for (uint32_t i = NORMAL_PERIOD + 1; i < cells->period_count; i++) {
+        const struct period_words words = periods_describe(scenario, &periods, i - 1);
+        const struct interval time = cells->periods[i].time;
+        for (int access = 0; access < ACCESS_COUNT; access++) {
+            const struct cell *cell = &cells->periods[i].cells[lane][access];
+            struct lane_stop stop = {cell->stop.from_s, cell->stop.length_s, lane, (uint8_t)(1 << access), false, true};
+            if (cell->is_cut_off && !period_shows_worst(&words)) {
+                stop.from_s = fact_seconds(time.from);
+                stop.length_s =
+                    fact_seconds(time.until < scenario->duration ? time.until : scenario->duration) - stop.from_s;
+                stop.is_cut_off = true;
+            }
+            if (stop.length_s >= SHORT_STOP_S) {
+                add_stop(marks, stop);
+            }
+        }
+    }
+}
+
+/* The table has only the longest stop of each fault. This adds the others that users notice. */
+static void add_other_stops(struct request_marks *marks, struct run_requests *requests, sim_time end) {
+    struct run_stops stops = {0};
+    stops_find(requests, &(struct intervals){0}, &stops);
+    for (uint32_t i = 0; i < marks->lane_count * ACCESS_COUNT; i++) {
+        const struct stops *own = &stops.of_cell[i / ACCESS_COUNT][i % ACCESS_COUNT];
+        for (uint32_t k = 0; k < own->count; k++) {
+            const struct outage it =
+                stops_longest(&(struct stops){&own->items[k], 1}, (struct interval){0, end}, end, 0);
+            if (it.length_s >= PAUSE_S) {
+                add_stop(marks, (struct lane_stop){it.from_s, it.length_s, (uint8_t)(i / ACCESS_COUNT),
+                                                   (uint8_t)(1 << i % ACCESS_COUNT), false, false});
+            }
+        }
+    }
+    stops_free(&stops);
+}
+
 /* ---- Their figures ---- */
 
 static struct phrase share_words(const struct cell *cell, const char *noun) {
@@ -118,8 +186,16 @@ void request_marks_describe(struct request_marks *marks, const struct scenario *
                             const struct run_cells *cells) {
     struct choice_setting *setting = memory_new(1, sizeof *setting);
     choice_setting_add(setting, scenario);
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < marks->stop_count; i++) { /* a table with a twin replaces one without */
+        if (!marks->stops[i].is_of_table) {
+            marks->stops[kept++] = marks->stops[i];
+        }
+    }
+    marks->stop_count = kept;
     /* The table has no columns for sides. */
     for (uint32_t i = 0; i < marks->lane_count && marks->lane_count == setting->region_count; i++) {
+        add_stops_of_table(marks, scenario, cells, (uint8_t)i);
         describe_harm(scenario, setting, cells, i, &marks->lanes[i]);
         for (int access = 0; access < ACCESS_COUNT; access++) {
             const double median_s = cells->periods[NORMAL_PERIOD].cells[i][access].median_s;
@@ -204,6 +280,9 @@ struct request_marks *request_marks_of_run(const struct run *run, const struct f
             marks->items[marks->count++] = marks->items[i];
         }
     }
+    if (marks->lane_count == setting->region_count && facts->fault_count > 0) {
+        add_other_stops(marks, &requests, run->ended);
+    }
     request_marks_describe(marks, run->scenario, cells);
     requests_free(&requests);
     free(lanes);
@@ -244,6 +323,7 @@ void request_marks_add_operations(struct request_marks *marks, const struct fact
 void request_marks_free(struct request_marks *marks) {
     if (marks != NULL) {
         free(marks->items);
+        free(marks->stops);
         free(marks->stale);
         free(marks);
     }

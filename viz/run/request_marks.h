@@ -23,6 +23,13 @@ struct request_lane {
     struct phrase normally[ACCESS_COUNT]; /* "read 79 ms normally"; may be "" */
 };
 
+struct lane_stop {
+    double from_s, length_s;
+    uint8_t lane, accesses; /* a bit for each kind of request that stops */
+    bool is_cut_off;        /* as in struct cell */
+    bool is_of_table;       /* its length is a figure of the report */
+};
+
 struct request_marks {
     struct request_lane lanes[CHOICE_MOST_REGIONS];
     uint32_t lane_count;
@@ -30,6 +37,8 @@ struct request_marks {
     uint32_t count;
     struct request_mark *stale; /* once more, the reads that were stale; in any order */
     uint32_t stale_count;
+    struct lane_stop *stops; /* the longest first; those of a lane do not overlap */
+    uint32_t stop_count;
     bool knows_staleness;
 };
 

@@ -115,7 +115,8 @@ static const struct operation *missed_post(const struct stage_script *script) {
 }
 
 uint64_t stage_choose_key(const struct stage_script *script, const struct run *run) {
-    const struct check_result *violation = script->facts->violation;
+    const struct check_result *violation =
+        script->wish.violation != NULL ? script->wish.violation : script->facts->violation;
     const struct stage_thread *heaviest = heaviest_thread(script);
     if (script->wish.operation != NULL && (!script->has_spreads || script->wish.operation->kind == OP_POST)) {
         return key_of_operation(script, script->wish.operation);

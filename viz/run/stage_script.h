@@ -11,8 +11,9 @@
 struct stage_wish {
     bool has_key;
     uint64_t key;
-    const struct operation *operation; /* of the facts; or NULL */
-    bool is_own_key;                   /* only the user writes the key, and colours stand for those writes */
+    const struct operation *operation;    /* of the facts; or NULL */
+    const struct check_result *violation; /* in place of that of the facts; or NULL */
+    bool is_own_key;                      /* only the user writes the key, and colours stand for those writes */
 };
 
 struct stage_span { /* marks, ordered by time */

@@ -28,13 +28,17 @@ static sim_time main_moment(const struct run *run, const struct stage_script *sc
 }
 
 struct staged_scene *staged_scene_new(const struct run *run, const struct facts *facts, const struct stage_log *log,
-                                      const sim_time *at) {
+                                      const sim_time *at, const struct counterexample *violation) {
     const uint32_t system = stage_main_system(run);
     if (system == UINT32_MAX) {
         return NULL;
     }
     struct staged_scene *staged = memory_new(1, sizeof *staged);
-    staged->script = stage_script_new(run, facts, log, system, &(struct stage_wish){0});
+    staged->script = stage_script_new(run, facts, log, system,
+                                      &(struct stage_wish){.violation = violation != NULL ? &violation->result : NULL});
+    if (at == NULL && violation != NULL && violation->node != NODE_NONE) {
+        at = &violation->at;
+    }
     const struct scene_wish wish = {.at = at != NULL ? *at : main_moment(run, staged->script), .chosen = NODE_NONE};
     staged->scene = scene_new(run->scenario, run->options.tie_salt, &wish);
     staged->stage = stage_new(staged->scene->run, staged->scene->moment, staged->script);

@@ -8,7 +8,7 @@
 
 enum {
     BAR = 40,
-    STATE_ROOM = 400, /* for everything but the title; with less, the title is above the rest */
+    STATE_ROOM = 440, /* for everything but the title; with less, the title is above the rest */
     MOST_LINES = 4
 };
 
@@ -78,8 +78,15 @@ static void draw_state(struct canvas *canvas, const struct player *player, struc
     double left = lines > 0 ? area.x : right - STATE_ROOM + 20;
     enum ink ink;
     const char *verdict = fact_verdict(player->loaded->facts, &ink), *title = player->loaded->facts->title;
-    struct rect drawn = canvas_text(canvas, right, middle, ANCHOR_END, TYPE_STRONG, ink, verdict);
-    canvas_circle(canvas, drawn.x - 11, middle, 5, pen_fill(ink, 1));
+    const struct phrase warnings = findings_warning_words(
+        area.width >= STATE_ROOM ? findings_count_warnings(&player->loaded->account.findings) : 0);
+    const struct phrase words = phrase_of("%s%s", verdict, warnings.text);
+    const double width = canvas_measure(canvas, TYPE_STRONG, words.text) + 24;
+    const struct rect drawn = {right - width, middle - 15, width, 30};
+    canvas_rounded(canvas, drawn, 7, pen_fill(ink, 0.1));
+    canvas_rounded(canvas, drawn, 7, pen_line(ink, 1));
+    canvas_text(canvas, drawn.x + 12, middle, ANCHOR_START, TYPE_STRONG, ink, words.text);
+    canvas_target(canvas, &(struct canvas_target){.rect = drawn, .kind = TARGET_ITEM, .node = ITEM_VERDICT});
     draw_button(canvas, player, left + 12, middle);
     struct rect clock = canvas_text(canvas, left + 26, middle, ANCHOR_START, TYPE_BODY, INK_TEXT,
                                     player_print_time(player, player_now(player), time));
@@ -88,7 +95,7 @@ static void draw_state(struct canvas *canvas, const struct player *player, struc
     snprintf(shorter, sizeof shorter, "%s/s", speed);
     double from = fmax(clock.x + clock.width + 14, left + 92);
     const char *said =
-        canvas_first_fitting(canvas, drawn.x - 28 - from, TYPE_BODY, (const char *const[]){whole, shorter, NULL});
+        canvas_first_fitting(canvas, drawn.x - 10 - from, TYPE_BODY, (const char *const[]){whole, shorter, NULL});
     if (said[0] != '\0' && (player->is_playing || !player->is_paced)) {
         canvas_text(canvas, from, middle, ANCHOR_START, TYPE_BODY, INK_FAINT, said);
     }

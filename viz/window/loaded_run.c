@@ -29,8 +29,9 @@ static void add_checks(struct loaded_run *loaded, bool are_expected) {
     for (uint32_t i = 0; i < run->check_count; i++) {
         const struct run_check *check = &run->checks[i];
         if (check->result.verdict == VERDICT_VIOLATED && run_check_is_unexpected(run, check) != are_expected) {
-            add_violation(loaded, check->result.at, are_expected,
-                          check_missed_words(run, check, goal_text_of_check(run, check)).text);
+            const struct counterexample *told = loaded->counterexample;
+            add_violation(loaded, told != NULL && told->check == check ? told->result.at : check->result.at,
+                          are_expected, check_missed_words(run, check, goal_text_of_check(run, check)).text);
         }
     }
 }
@@ -125,6 +126,10 @@ static struct loaded_run *load(struct scenario *scenario, const struct run_optio
     add_checks(loaded, false);
     add_expectations(loaded);
     add_checks(loaded, true);
+    const struct counterexample *step = loaded->counterexample;
+    if (step != NULL && step->is_of_step && step->at != step->result.at) {
+        add_violation(loaded, step->at, !run_check_is_unexpected(run, step->check), "a step breaks a rule");
+    }
     if (loaded->violation_count > 0) {
         qsort(loaded->violations, loaded->violation_count, sizeof *loaded->violations, by_weight);
     }

@@ -1,4 +1,4 @@
-/* The pages beside the cluster view: the story, the logs of programs, and details of one node. */
+/* The pages beside the cluster view: the protocol's state, the story, the logs of programs, and details of one node. */
 #include "sim/format/format_value.h"
 #include "sim/run/program_log.h"
 #include "viz/window/player_internal.h"
@@ -6,57 +6,66 @@
 #include <math.h>
 #include <stdio.h>
 
-enum { HEAD = 26, TIME_ROOM = 66, STORY_LINE = 14, STORY_GAP = 5, MOST_LINES = 4, MOST_OF_VIOLATION = 8 };
+enum { HEAD = 26, TIME_ROOM = 68, STORY_LINE = 16, STORY_GAP = 4, MOST_LINES = 4, MOST_OF_VIOLATION = 8 };
 
 /* ---- Heads ---- */
 
-int panel_page_count(const struct player *player) {
-    return player->loaded->facts->log.count > 0 ? PAGE_COUNT : PAGE_LOG;
-}
-
-static const char *page_name(const struct player *player, enum page page) {
-    const struct facts *facts = player->loaded->facts;
-    return page == PAGE_STORY                 ? (player->shows_causes ? "What led to it" : "What happened")
-           : page == PAGE_BREAK               ? (player->loaded->facts->log.count > 0 ? "Faults" : "Inject faults")
-           : page == PAGE_LOG                 ? "Logs"
-           : page == PAGE_MESSAGE             ? "Message"
-           : player->node < facts->node_count ? fact_node_name(facts, player->node)
-                                              : "";
-}
-
-static const char some_node[] = "Node";
-
-/* If there is little room, the headings move closer, and a shorter word replaces the node's name. */
-static double place_heads(struct canvas *canvas, const struct player *player, double room, double widths[PAGE_COUNT]) {
-    const double widest = 16, least = 8;
-    double sum = 0;
-    widths[PAGE_NODE] = 0;
-    for (int page = 0; page < panel_page_count(player); page++) {
-        widths[page] = canvas_measure(canvas, player->page == (enum page)page ? TYPE_STRONG : TYPE_BODY,
-                                      page_name(player, (enum page)page));
-        sum += widths[page];
+bool panel_has_page(const struct player *player, enum page page) {
+    if (page == PAGE_STATE) {
+        return player->script != NULL && !player->shows_architecture;
     }
-    double gap = fmin(fmax((room - sum) / (panel_page_count(player) - 1), least), widest);
-    double missing = sum + gap * (panel_page_count(player) - 1) - room;
-    widths[PAGE_NODE] = fmax(widths[PAGE_NODE] - fmax(missing, 0), canvas_measure(canvas, TYPE_STRONG, some_node));
-    return gap;
+    if (page == PAGE_REPORT) {
+        return !player->is_part; /* the page around it has its own */
+    }
+    return page != PAGE_LOG || player->loaded->facts->log.count > 0;
+}
+
+enum page panel_page(const struct player *player) {
+    return panel_has_page(player, player->page) ? player->page : PAGE_STORY;
+}
+
+static const char *page_name(const struct player *player, enum page page, bool is_short) {
+    static const char *const names[PAGE_COUNT] = {"State", "Events", "Report", "Node", "Faults", "Message", "Logs"};
+    if (page == PAGE_STORY && !is_short) {
+        return player->shows_causes ? "What led to it" : "What happened";
+    }
+    if (page == PAGE_NODE && !is_short && player->node < player->loaded->facts->node_count) {
+        return fact_node_name(player->loaded->facts, player->node);
+    }
+    return names[page];
+}
+
+/* The room between two headings. */
+static double gap_of_heads(struct canvas *canvas, const struct player *player, double room, bool is_short) {
+    double gaps = -1;
+    for (enum page page = PAGE_STATE; page < PAGE_COUNT; page++) {
+        if (panel_has_page(player, page)) {
+            room -= canvas_measure(canvas, TYPE_STRONG, page_name(player, page, is_short));
+            gaps++;
+        }
+    }
+    return fmin(room / gaps, 24);
 }
 
 static void draw_heads(struct canvas *canvas, const struct player *player, struct rect area) {
-    double widths[PAGE_COUNT], gap = place_heads(canvas, player, area.width, widths), x = area.x, y = area.y + 8;
-    for (int page = 0; page < panel_page_count(player); page++) {
-        bool is_open = player->page == (enum page)page;
-        enum type_style style = is_open ? TYPE_STRONG : TYPE_BODY;
-        const char *const names[] = {page_name(player, (enum page)page), some_node, NULL};
-        struct rect drawn = canvas_text(canvas, x, y, ANCHOR_START, style, is_open ? INK_TEXT : INK_FAINT,
-                                        canvas_first_fitting(canvas, widths[page] + 0.5, style, names));
-        if (is_open) {
-            canvas_line(canvas, drawn.x, y + 11.5, drawn.x + drawn.width, y + 11.5, pen_line(INK_TEXT, 1.5));
+    const bool is_short = gap_of_heads(canvas, player, area.width, false) < 6;
+    const double gap = gap_of_heads(canvas, player, area.width, is_short), y = area.y + 10;
+    double x = area.x;
+    for (enum page page = PAGE_STATE; page < PAGE_COUNT; page++) {
+        if (!panel_has_page(player, page)) {
+            continue;
         }
-        canvas_target(canvas,
-                      &(struct canvas_target){
-                          .rect = {x, y - 10, drawn.width, 22}, .kind = TARGET_ITEM, .node = ITEM_PAGE, .at = page});
-        x += drawn.width + gap;
+        const bool is_open = panel_page(player) == page;
+        const char *name = page_name(player, page, is_short);
+        const double width = canvas_measure(canvas, TYPE_STRONG, name);
+        canvas_text(canvas, x, y, ANCHOR_START, is_open ? TYPE_STRONG : TYPE_BODY, is_open ? INK_TEXT : INK_FAINT,
+                    name);
+        if (is_open) {
+            canvas_line(canvas, x, y + 11.5, x + width, y + 11.5, pen_line(INK_TEXT, 1.5));
+        }
+        canvas_target(canvas, &(struct canvas_target){
+                                  .rect = {x, y - 10, width, 22}, .kind = TARGET_ITEM, .node = ITEM_PAGE, .at = page});
+        x += width + gap;
     }
 }
 
@@ -89,7 +98,7 @@ static void draw_line(struct listing *listing, const struct story_line *line, bo
     canvas_text(canvas, left - 10, listing->y, ANCHOR_END, TYPE_AXIS, INK_FAINT, text);
     uint32_t drawn =
         canvas_paragraph(canvas, left, listing->y, area->width - TIME_ROOM, STORY_LINE, room < most ? room : most,
-                         TYPE_AXIS, line->is_violation ? INK_VERMILION : INK_TEXT, line->text);
+                         TYPE_BODY, line->is_violation ? INK_VERMILION : INK_TEXT, line->text);
     struct rect reach = {area->x - 6, listing->y - STORY_LINE / 2.0 - 1, area->width + 6, drawn * STORY_LINE + 2};
     if (is_now) {
         canvas_line(canvas, area->x - 5, reach.y + 2, area->x - 5, reach.y + reach.height - 2, pen_line(INK_TEXT, 2));
@@ -100,7 +109,7 @@ static void draw_line(struct listing *listing, const struct story_line *line, bo
 }
 
 static double line_height(struct canvas *canvas, const struct story_line *line, double width) {
-    const uint32_t lines = canvas_paragraph_lines(canvas, width - TIME_ROOM, TYPE_AXIS, line->text);
+    const uint32_t lines = canvas_paragraph_lines(canvas, width - TIME_ROOM, TYPE_BODY, line->text);
     return fmin(lines, line->is_violation ? MOST_OF_VIOLATION : MOST_LINES) * STORY_LINE + STORY_GAP;
 }
 
@@ -175,22 +184,23 @@ static void draw_story(struct canvas *canvas, const struct player *player, struc
     }
 }
 
-/* The last line is the violation, so the first ones are left out if they do not all fit. */
-static void draw_causes(struct canvas *canvas, const struct player *player, struct rect area) {
+/* The last line is the violation, so the first ones are left out if they do not all fit. Returns its height. */
+static double draw_causes(struct canvas *canvas, const struct player *player, struct rect area) {
     const struct story *causes = &player->loaded->counterexample->causes;
     struct listing listing = {canvas, area, area.y, player->loaded->counterexample->at < 100 * SIM_SECOND};
     uint32_t first = causes->count;
-    for (double room = area.height; first > 0 && room >= line_height(canvas, &causes->lines[first - 1], area.width);) {
+    for (double room = area.height - STORY_LINE;
+         first > 0 && room >= line_height(canvas, &causes->lines[first - 1], area.width);) {
         room -= line_height(canvas, &causes->lines[--first], area.width);
+    }
+    if (first > 0) {
+        draw_more(&listing, first, "earlier", causes->lines[first - 1].at);
     }
     for (uint32_t i = first; i < causes->count && !is_full(&listing); i++) {
         const sim_time next = i + 1 < causes->count ? causes->lines[i + 1].at : SIM_NEVER;
         draw_line(&listing, &causes->lines[i], causes->lines[i].at <= player_now(player) && next > player_now(player));
     }
-    listing.y += STORY_GAP;
-    if (!is_full(&listing)) {
-        canvas_text(canvas, area.x, listing.y, ANCHOR_START, TYPE_AXIS, INK_FAINT, "Click a line to go to its moment.");
-    }
+    return listing.y - area.y;
 }
 
 /* ---- Logs ---- */
@@ -212,13 +222,32 @@ static void draw_log(struct canvas *canvas, const struct player *player, struct 
     }
 }
 
-void panel_draw(struct canvas *canvas, const struct player *player, struct rect area, const struct moment *moment,
+/* The state and the events share their pages, as far as there is room. */
+void panel_draw(const struct stage_view *view, const struct player *player, struct rect area,
                 const struct trace_slice *slice) {
-    struct rect page = {area.x, area.y + HEAD + 10, area.width, area.height - HEAD - 10};
+    enum { LEAST_STORY = 110, AROUND_ROWS = 100, LEAST_ROW = 17 };
+    struct canvas *canvas = view->canvas;
+    const struct moment *moment = view->moment;
+    const enum page open = panel_page(player);
+    struct rect page = {area.x, area.y + HEAD + 14, area.width, area.height - HEAD - 14};
     draw_heads(canvas, player, area);
-    if (player->page == PAGE_STORY && player->shows_causes) {
-        draw_causes(canvas, player, page);
-    } else if (player->page == PAGE_STORY) {
+    if (open == PAGE_STATE && view->stage != NULL) {
+        const double used =
+            stage_draw_details(view, (struct rect){page.x, page.y - 6, page.width, page.height + 6}) + 14;
+        if (page.height - used >= LEAST_STORY) {
+            canvas_text(canvas, page.x, page.y + used, ANCHOR_START, TYPE_STRONG, INK_TEXT, "Events");
+            draw_story(canvas, player,
+                       (struct rect){page.x, page.y + used + HEAD, page.width, page.height - used - HEAD});
+        }
+    } else if (open == PAGE_STORY && player->shows_causes) {
+        const double used = draw_causes(canvas, player, page);
+        if (view->stage != NULL &&
+            page.height - used >= AROUND_ROWS + LEAST_ROW * fmax(player->script->node_count, 4)) {
+            stage_draw_details(view, (struct rect){page.x, page.y + used, page.width, page.height - used});
+        }
+    } else if (open == PAGE_REPORT) {
+        report_page_draw(canvas, player, page);
+    } else if (open == PAGE_STORY || open == PAGE_STATE) {
         draw_story(canvas, player, page);
     } else if (player->page == PAGE_LOG) {
         draw_log(canvas, player, page);

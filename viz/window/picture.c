@@ -1,5 +1,5 @@
 /* The layout of the window, and drawing it. */
-#include "viz/charts/stage/stage_view.h"
+#include "viz/canvas/paragraph.h"
 #include "viz/charts/violation.h"
 #include "viz/charts/waterfall.h"
 #include "viz/window/player_internal.h"
@@ -10,8 +10,10 @@
 
 enum {
     MARGIN = 16,
-    PANEL = 320,
-    GAP = 20,
+    PANEL = 360,
+    GAP = 28,
+    LINKS = 290,
+    LINKS_FROM = 700,
     FOOT = 20,
     PANEL_FROM = 900,
     PANEL_IN_PAGE_FROM = 1100,
@@ -23,7 +25,7 @@ enum {
 };
 
 struct layout {
-    struct rect bar, headline, main, panel, timeline, foot; /* panel and timeline have width 0 if they are left out */
+    struct rect bar, main, panel, timeline, foot; /* panel and timeline have width 0 if they are left out */
 };
 
 /* The result of the last action, or the state of a search. False: there is none. */
@@ -44,31 +46,62 @@ static bool print_news(const struct player *player, char text[FOOT_BYTES]) {
 
 /* In a page, the stage needs the room more, unless the user has asked for a message or for more faults. */
 static bool has_panel(const struct player *player, double width) {
-    const bool is_asked_for = player->page != PAGE_STORY && player->page != PAGE_NODE;
+    const bool is_asked_for = player->page > PAGE_NODE;
     return width >= (player->is_part && !is_asked_for ? PANEL_IN_PAGE_FROM : PANEL_FROM);
+}
+
+static double links_width(const struct player *player, double width) {
+    return !player->is_part && width >= LINKS_FROM ? LINKS : 0;
 }
 
 static struct layout lay_out(const struct player *player, struct canvas *canvas) {
     char news[FOOT_BYTES];
     double width = canvas_width(canvas), height = canvas_height(canvas);
-    double inner = width - 2 * MARGIN, panel = has_panel(player, width) ? PANEL : 0;
+    double inner = width - 2 * MARGIN, panel = 0;
+    if (has_panel(player, width)) {
+        panel =
+            panel_has_page(player, PAGE_STATE) ? round(fmax(inner * 0.385, PANEL)) : round(fmax(inner * 0.25, PANEL));
+    }
     double foot =
-        FOOT + (print_news(player, news) ? LINE * (canvas_paragraph_lines(canvas, inner, TYPE_BODY, news) - 1.0) : 0);
+        FOOT + (print_news(player, news)
+                    ? LINE * (canvas_paragraph_lines(canvas, inner - links_width(player, inner), TYPE_BODY, news) - 1.0)
+                    : 0);
     /* A timeline with few rows is stretched by at most a factor of 1.6. */
     double wanted = timeline_panel_height(player), least = fmin(height * 0.27, wanted * 1.6);
-    double timeline = fmin(fmax(wanted, least), height * (width < NARROW ? 0.3 : 0.4)) +
+    double timeline = fmin(fmax(wanted, least), height * (width < NARROW ? 0.3
+                                                          : height < 800 ? 0.33
+                                                                         : 0.36)) +
                       timeline_panel_branches_height(player, height) + timeline_panel_runs_height(player);
     timeline = player->is_part && height < TIMELINE_FROM ? 0 : timeline;
     timeline = !player->is_part && height < WHOLE_TIMELINE_FROM ? STRIP : timeline;
-    double bar = bar_height(canvas, player, inner), headline = headline_height(canvas, player, inner),
-           top = bar + headline + 14;
-    double main = height - top - timeline - foot - 22, beside = inner - (panel > 0 ? panel + GAP : 0);
+    double bar = bar_height(canvas, player, inner), top = bar + 14;
+    double main = height - top - timeline - foot - 12, beside = inner - (panel > 0 ? panel + GAP : 0);
     return (struct layout){.bar = {MARGIN, 0, inner, bar},
-                           .headline = {MARGIN, bar + 4, inner, headline},
+
                            .main = {MARGIN, top, beside, main},
                            .panel = {MARGIN + inner - panel, top, panel, main},
                            .timeline = {MARGIN, height - foot - timeline - 6, timeline > 0 ? inner : 0, timeline},
                            .foot = {MARGIN, height - foot - 2, inner, foot}};
+}
+
+/* It ends at `at`, which it moves to the left. */
+static void draw_link(struct canvas *canvas, struct point *at, const char *words, enum item item, int64_t key) {
+    const struct rect drawn = canvas_text(canvas, at->x, at->y, ANCHOR_END, TYPE_BODY, INK_BLUE, words);
+    canvas_target(canvas, &(struct canvas_target){.rect = {drawn.x - 6, at->y - FOOT / 2.0, drawn.width + 12, FOOT},
+                                                  .kind = TARGET_ITEM,
+                                                  .node = item,
+                                                  .at = key});
+    at->x = drawn.x - 18;
+}
+
+static void draw_links(struct canvas *canvas, const struct player *player, struct point at) {
+    draw_link(canvas, &at, player->shows_space_time ? "Back to the nodes" : "Space-time diagram", ITEM_DIAGRAM, 0);
+    if (player->script != NULL && !player->script->has_spreads && !player->shows_space_time) {
+        draw_link(canvas, &at, player->shows_routine ? "Less traffic" : "All traffic", ITEM_ROUTINE, 0);
+    }
+    if (player->loaded->violation_count > 0) {
+        draw_link(canvas, &at, "Why?", ITEM_KEY, PLAYER_WHY);
+    }
 }
 
 static void draw_foot(struct canvas *canvas, const struct player *player, struct rect area) {
@@ -89,6 +122,10 @@ static void draw_foot(struct canvas *canvas, const struct player *player, struct
     const char *const *texts = player->is_part ? hints_in_page : hints;
     if (player->script != NULL && !player->shows_architecture && !player->shows_space_time) {
         texts = hints_on_stage;
+    }
+    if (links_width(player, area.width) > 0) {
+        draw_links(canvas, player, (struct point){area.x + area.width, area.y + FOOT / 2.0});
+        area.width -= LINKS;
     }
     char news[FOOT_BYTES];
     if (print_news(player, news)) {
@@ -115,9 +152,28 @@ static void ring_message(struct canvas *canvas, const struct player *player) {
     }
 }
 
-static void draw_main(struct canvas *canvas, struct player *player, struct rect area, const struct moment *moment,
+/* At its moment, a violation takes the place of the narration. Returns the area below. */
+static struct rect draw_headline(const struct stage_view *view, const struct player *player, struct rect area) {
+    double height = 0;
+    if (player->options.notice != NULL && !player->is_part) {
+        height = paragraph_draw(view->canvas, area,
+                                (struct paragraph){player->options.notice, TYPE_STRONG, INK_VERMILION, 4, false});
+    }
+    if (view->violation != NULL) {
+        height += 6 + violation_draw_words(view->canvas, (struct rect){area.x, area.y + height, area.width, 0},
+                                           view->violation, false);
+    }
+    return (struct rect){area.x, area.y + height, area.width, area.height - height};
+}
+
+static void draw_main(struct stage_view view, struct player *player, const struct layout *layout,
                       const struct trace_slice *slice) {
-    if (player->shows_way) {
+    struct canvas *canvas = view.canvas;
+    const struct moment *moment = view.moment;
+    const struct rect area = draw_headline(&view, player, layout->main);
+    if (player->shows_report && player->page == PAGE_REPORT && layout->panel.width == 0) {
+        report_page_draw(canvas, player, area);
+    } else if (player->shows_way) {
         waterfall_draw(canvas, area, &player->way);
     } else if (player->shows_space_time) {
         space_time_draw(canvas, area, player->loaded->facts, slice);
@@ -130,22 +186,19 @@ static void draw_main(struct canvas *canvas, struct player *player, struct rect 
         canvas_target(canvas, &(struct canvas_target){.rect = area, .kind = TARGET_ITEM, .node = ITEM_CLUSTER_VIEW});
         const bool shows_flights = player->is_playing && !own_request_is_open(player);
         struct moment shown = shows_flights ? flights_show(&player->flights, moment) : *moment;
-        struct stage *stage = staging_now(player, moment);
-        const struct counterexample *violation = player_violation_now(player);
-        if (stage != NULL) {
+        if (view.stage != NULL) {
             bool *is_own = own_request_messages(player, &shown);
-            const bool hides_routine = !player->shows_routine && !player->is_part && player->page != PAGE_MESSAGE;
-            stage_draw(&(struct stage_view){canvas, player->loaded->facts, &shown, stage, true, is_own, violation,
-                                            hides_routine},
-                       area);
+            view.moment = &shown;
+            view.is_own = is_own;
+            view.hides_routine = !player->shows_routine && !player->is_part && player->page != PAGE_MESSAGE;
+            (layout->panel.width > 0 ? stage_draw_main : stage_draw)(&view, area);
             free(is_own);
         } else {
             cluster_view_draw_system(canvas, area, player->loaded->facts, &shown, player->system);
         }
-        if (stage == NULL && violation != NULL) {
-            violation_draw_marks(canvas, area, violation);
+        if (view.stage == NULL && view.violation != NULL) {
+            violation_draw_marks(canvas, area, view.violation);
         }
-        stage_free(stage);
         ring_message(canvas, player);
         canvas_path(canvas, player->stroke.points, player->stroke.count, false, pen_line(INK_VERMILION, 3));
     }
@@ -161,12 +214,14 @@ static void draw_timeline(struct canvas *canvas, struct player *player, struct r
 struct scene_now {
     struct moment *moment;
     struct trace_slice *slice;
+    struct stage *stage; /* or NULL */
+    struct stage_view view;
 };
 
-static struct scene_now look_now(struct player *player) {
+static struct scene_now look_now(struct player *player, struct canvas *canvas) {
     sim_time until = player->has_chosen ? player->frozen_at : player_now(player);
-    struct scene_now scene = {playback_moment(player->loaded->playback),
-                              playback_slice(player->loaded->playback, until, 0, SHOWN_TRANSITS)};
+    struct scene_now scene = {.moment = playback_moment(player->loaded->playback),
+                              .slice = playback_slice(player->loaded->playback, until, 0, SHOWN_TRANSITS)};
     fade_show(player->fade, scene.moment);
     if (player_violation_now(player) != NULL) {
         counterexample_find_message(player->loaded->counterexample, player->loaded->facts, scene.slice);
@@ -177,23 +232,26 @@ static struct scene_now look_now(struct player *player) {
     scene.slice->decided_at = why_decided_at(player->loaded);
     scene.slice->has_decided = scene.slice->decided_at >= 0;
     scene.slice->decided_by = why_event(player->loaded);
+    scene.stage = staging_now(player, scene.moment);
+    scene.view = (struct stage_view){canvas, player->loaded->facts,        scene.moment, scene.stage, true,
+                                     NULL,   player_violation_now(player), false};
     return scene;
 }
 
 static void free_scene(struct scene_now *scene) {
+    stage_free(scene->stage);
     moment_free(scene->moment);
     trace_slice_free(scene->slice);
 }
 
 void player_draw(struct player *player, struct canvas *canvas) {
     struct layout layout = lay_out(player, canvas);
-    struct scene_now scene = look_now(player);
+    struct scene_now scene = look_now(player, canvas);
     cursors_erase(player, NULL);
     bar_draw(canvas, player, layout.bar);
-    headline_draw(canvas, player, layout.headline);
-    draw_main(canvas, player, layout.main, scene.moment, scene.slice);
+    draw_main(scene.view, player, &layout, scene.slice);
     if (layout.panel.width > 0) {
-        panel_draw(canvas, player, layout.panel, scene.moment, scene.slice);
+        panel_draw(&scene.view, player, layout.panel, scene.slice);
     }
     player->axis = (struct canvas_target){.at = 1};
     if (layout.timeline.width > 0) {
@@ -243,7 +301,7 @@ uint32_t player_redraw(struct player *player, struct canvas *canvas, struct rect
     if (player->shows_help || player->shows_menu || player->is_asking) {
         return 0; /* the picture under the cursors does not change */
     }
-    struct scene_now scene = look_now(player);
+    struct scene_now scene = look_now(player, canvas);
     count = add_cursors(player, canvas_scale(canvas), changed, count);
     cursors_erase(player, canvas);
     changed[count++] = renew(canvas, (struct rect){0, 0, width, layout.bar.height});
@@ -251,11 +309,11 @@ uint32_t player_redraw(struct player *player, struct canvas *canvas, struct rect
     canvas_unclip(canvas);
     double right = layout.panel.width > 0 ? layout.panel.x - 8 : width, top = layout.main.y - 10;
     changed[count++] = renew(canvas, (struct rect){0, top, right, layout.timeline.y - top});
-    draw_main(canvas, player, layout.main, scene.moment, scene.slice);
+    draw_main(scene.view, player, &layout, scene.slice);
     canvas_unclip(canvas);
-    if (layout.panel.width > 0 && player->panel_age >= reading) {
+    if (layout.panel.width > 0 && (player->panel_age >= reading || player->drag == DRAG_PLAYHEAD)) {
         changed[count++] = renew(canvas, (struct rect){right, top, width - right, layout.timeline.y - top});
-        panel_draw(canvas, player, layout.panel, scene.moment, scene.slice);
+        panel_draw(&scene.view, player, layout.panel, scene.slice);
         canvas_unclip(canvas);
         player->panel_age = 0;
     }

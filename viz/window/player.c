@@ -41,6 +41,11 @@ struct player *player_new(struct loaded_run *loaded, const struct player_options
     player->node = first_leader(loaded->facts, player_now(player));
     player->shows_architecture =
         loaded_run_architecture(loaded, 0) != NULL && stage_main_system(loaded->run) == UINT32_MAX;
+    if (violation != NULL) {
+        player->page = PAGE_STORY;
+    } else if (loaded->violation_count > 0 || loaded->facts->verdict == VERDICT_VIOLATED) {
+        player->page = PAGE_REPORT;
+    }
     return player;
 }
 
@@ -117,6 +122,7 @@ void player_show_system(struct player *player, const char *name) {
         }
     }
     staging_renew(player);
+    player->page = PAGE_STATE;
     player->is_part = player->system != CLUSTER_VIEW_ALL;
     player->shows_architecture = player->shows_space_time = player->shows_way = false;
     player->has_news = true;
@@ -282,7 +288,10 @@ static void look(struct player *player, enum player_key key) {
         player->page = PAGE_BREAK;
         break;
     case PLAYER_PAGE:
-        player->page = (enum page)(((int)player->page + 1) % panel_page_count(player));
+        player->page = panel_page(player);
+        do {
+            player->page = (enum page)((player->page + 1) % PAGE_COUNT);
+        } while (!panel_has_page(player, player->page));
         break;
     default:
         player->shows_help = !player->shows_help;

@@ -3,7 +3,7 @@
 #define VIZ_WINDOW_PLAYER_INTERNAL_H
 
 #include "sim/trace/spans.h"
-#include "viz/charts/charts.h"
+#include "viz/charts/stage/stage_view.h"
 #include "viz/run/fade.h"
 #include "viz/run/flights.h"
 #include "viz/run/message_causes.h"
@@ -14,7 +14,7 @@
 
 enum { SEARCH_BYTES = 64, NOTICE_BYTES = 256, LINE = 17, MOST_RUNS = 9, TIME_BYTES = 48, SHOWN_TRANSITS = 110 };
 
-enum page { PAGE_STORY, PAGE_NODE, PAGE_BREAK, PAGE_MESSAGE, PAGE_LOG, PAGE_COUNT };
+enum page { PAGE_STATE, PAGE_STORY, PAGE_REPORT, PAGE_NODE, PAGE_BREAK, PAGE_MESSAGE, PAGE_LOG, PAGE_COUNT };
 enum drag { DRAG_NOTHING, DRAG_PLAYHEAD, DRAG_LINE };
 
 /* The part of the run that the timeline shows. */
@@ -44,6 +44,7 @@ struct player {
     struct canvas_target menu_of; /* the node or the user, as it was drawn */
     bool is_playing, shows_space_time, shows_help;
     bool shows_routine;      /* heartbeats and the requests of other clients */
+    bool shows_report;       /* in place of the nodes, if the window is too narrow for both */
     bool shows_causes;       /* what led to the violation, instead of the whole story */
     bool shows_architecture; /* instead of the cluster view, for a run with several systems */
     struct visible_range visible;
@@ -88,6 +89,7 @@ enum item {
     ITEM_MENU,
     ITEM_DIAGRAM,
     ITEM_ROUTINE,
+    ITEM_VERDICT,
     ITEM_TOOL = TOOLBAR_ITEM
 };
 
@@ -100,12 +102,12 @@ const struct counterexample *player_violation_now(const struct player *player); 
 
 double bar_height(struct canvas *canvas, const struct player *player, double width);
 void bar_draw(struct canvas *canvas, const struct player *player, struct rect area);
-double headline_height(struct canvas *canvas, const struct player *player, double width);
-void headline_draw(struct canvas *canvas, const struct player *player, struct rect area);
 
-int panel_page_count(const struct player *player); /* only a run with logs has the last page */
-void panel_draw(struct canvas *canvas, const struct player *player, struct rect area, const struct moment *moment,
+bool panel_has_page(const struct player *player, enum page page);
+enum page panel_page(const struct player *player); /* the chosen one, or the story if this view lacks that */
+void panel_draw(const struct stage_view *view, const struct player *player, struct rect area,
                 const struct trace_slice *slice);
+void report_page_draw(struct canvas *canvas, const struct player *player, struct rect area);
 
 void node_page_draw(struct canvas *canvas, const struct player *player, struct rect area,
                     const struct moment_node *node, const struct trace_slice *slice);

@@ -22,10 +22,13 @@ static void choose_node(struct player *player, const struct canvas_target *targe
         return;
     }
     player->node = node;
-    player->page = player->page == PAGE_BREAK ? PAGE_BREAK : PAGE_NODE;
+    if (player->page != PAGE_BREAK && panel_page(player) != PAGE_STATE) { /* the state shows what a fault does */
+        player->page = PAGE_NODE;
+    }
     uint32_t system = player->loaded->facts->nodes[node].system;
     if (player->shows_architecture && player->loaded->scenario->systems[system].nodes > 1) { /* opens the box */
         player->shows_architecture = false;
+        player->page = PAGE_STATE;
         player->system = system;
         staging_renew(player);
         snprintf(player->notice, sizeof player->notice, "Esc: back to all systems");
@@ -60,6 +63,10 @@ static void choose_item(struct player *player, const struct canvas_target *targe
     case ITEM_PAGE:
         player->shows_causes = player->shows_causes && player->page != (enum page)target->at; /* a second click */
         player->page = (enum page)target->at;
+        break;
+    case ITEM_VERDICT:
+        player->shows_report = player->page != PAGE_REPORT || !player->shows_report;
+        player->page = player->shows_report ? PAGE_REPORT : PAGE_STATE;
         break;
     case ITEM_DIAGRAM:
         player->shows_space_time = !player->shows_space_time;

@@ -19,6 +19,7 @@ struct screen {
     struct SDL_Cursor *hand;
     int pointer_x, pointer_y; /* in pixels */
     double zoom;              /* how much larger everything must be on a display with small pixels */
+    bool is_shifted;          /* when the last key was pressed */
     char latin;               /* what the last key would type on a US keyboard */
 };
 

@@ -19,6 +19,7 @@ void staging_renew(struct player *player) {
     const uint32_t system = staged_system(player);
     struct stage_wish wish = player->wish;
     wish.operation = wish.has_key ? NULL : loaded->sent;
+    wish.violation = loaded->counterexample != NULL ? &loaded->counterexample->result : NULL;
     stage_script_free(player->script);
     player->script = NULL;
     player->pace = pace_of(loaded->facts);

@@ -8,6 +8,10 @@ double toolbar_scale(double width, double height) {
     return fmax(fmin(width / 1600, height / 900), 1);
 }
 
+double toolbar_player_scale(double width, double height) {
+    return sqrt(toolbar_scale(width, height));
+}
+
 const char *toolbar_tool_name(enum tool tool, const char *other) {
     static const char *const names[TOOL_COUNT] = {[TOOL_BACK] = "Back",
                                                   [TOOL_UNDO] = "Undo",

@@ -30,6 +30,7 @@ struct toolbar {
 
 /* Pixels per unit in a window of this size, so that text grows with it. */
 double toolbar_scale(double width, double height);
+double toolbar_player_scale(double width, double height); /* less, so that a larger player also shows more */
 
 double toolbar_width(struct canvas *canvas, const struct toolbar *toolbar);
 /* Draws Back on the left and the others on the right, and returns the room between them. */

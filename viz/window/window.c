@@ -4,6 +4,7 @@
 #include "sim/base/units.h"
 #include "viz/window/screen.h"
 
+#include <ctype.h>
 #include <math.h>
 #include <SDL.h>
 #include <stdio.h>
@@ -158,7 +159,7 @@ void screen_new_canvas(struct screen *screen, double scale) {
 
 static void new_canvas(struct screen *screen) {
     const struct screen_size size = screen_size_of(screen);
-    screen_new_canvas(screen, toolbar_scale(size.width, size.height) * size.density);
+    screen_new_canvas(screen, toolbar_player_scale(size.width, size.height) * size.density);
 }
 
 /* Redraws everything after an input, otherwise only what time has changed. */
@@ -198,6 +199,13 @@ static int keeps_event(void *context, SDL_Event *event) {
     return event->type == SDL_KEYDOWN || event->type == SDL_TEXTINPUT;
 }
 
+static bool has_new_size(const struct screen *screen) {
+    const struct screen_size size = screen_size_of(screen);
+    const double scale = canvas_scale(screen->canvas);
+    return fabs(canvas_width(screen->canvas) * scale - size.across) >= 1 ||
+           fabs(canvas_height(screen->canvas) * scale - size.down) >= 1;
+}
+
 bool window_progress(void *context, const struct run_progress *progress) {
     struct screen *screen = context;
     uint64_t now = SDL_GetTicks64();
@@ -213,7 +221,7 @@ bool window_progress(void *context, const struct run_progress *progress) {
     screen->progress_at = now;
     SDL_PumpEvents();
     SDL_FilterEvents(keeps_event, screen);
-    if (screen->canvas == NULL) {
+    if (screen->canvas == NULL || has_new_size(screen)) {
         new_canvas(screen);
     }
     double width = canvas_width(screen->canvas), middle = canvas_height(screen->canvas) - 62;
@@ -274,6 +282,7 @@ bool screen_next_event(struct screen *screen, SDL_Event *event, int wait_ms) {
     } else if (event->type == SDL_KEYDOWN) {
         SDL_Keysym *key = &event->key.keysym;
         screen->latin = latin_of(key);
+        screen->is_shifted = (key->mod & KMOD_SHIFT) != 0;
         if (key->sym > SDLK_DELETE && (key->sym & SDLK_SCANCODE_MASK) == 0) {
             key->sym = (unsigned char)screen->latin;
         }
@@ -283,6 +292,9 @@ bool screen_next_event(struct screen *screen, SDL_Event *event, int wait_ms) {
     } else if (event->type == SDL_TEXTINPUT && (unsigned char)event->text.text[0] > SDLK_DELETE) {
         event->text.text[0] = screen->latin;
         event->type = screen->latin != 0 ? event->type : SDL_FIRSTEVENT;
+    } else if (event->type == SDL_TEXTINPUT) { /* only Shift reverses a key; Caps Lock does not */
+        const int letter = (unsigned char)event->text.text[0];
+        event->text.text[0] = (char)(screen->is_shifted ? toupper(letter) : tolower(letter));
     }
     return true;
 }

@@ -22,6 +22,8 @@ struct illegal_step {
 };
 
 const struct illegal_step *steps_illegal(const struct invariants *invariants, enum step_check check); /* NULL: none */
+/* The same, but the check forgets it, and so finds the next one. Only for a run that gives no verdict. */
+const struct illegal_step *steps_take_illegal(struct invariants *invariants, enum step_check check);
 
 /* What the second event in the counterexample of an invariant is: "decides another value for that slot". NULL: none. */
 const char *invariants_earlier_words(const struct invariants *invariants, enum invariant_kind kind);

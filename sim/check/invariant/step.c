@@ -147,6 +147,15 @@ const struct illegal_step *steps_illegal(const struct invariants *invariants, en
     return invariants->steps != NULL ? invariants->steps->illegal[check - STEP_CHECK_RAFT] : NULL;
 }
 
+const struct illegal_step *steps_take_illegal(struct invariants *invariants, enum step_check check) {
+    const struct illegal_step *step = steps_illegal(invariants, check);
+    if (step != NULL) {
+        invariants->steps->illegal[check - STEP_CHECK_RAFT] = NULL;
+        invariants->steps->results[check - STEP_CHECK_RAFT] = (struct check_result){.verdict = VERDICT_HOLDS, .at = -1};
+    }
+    return step;
+}
+
 /* ---- Words ---- */
 
 static struct step_sentence sentence_of(const char *subject, sim_time at, const char *format, va_list arguments)

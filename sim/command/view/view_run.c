@@ -284,12 +284,12 @@ static enum exit_status draw(const struct viewed *viewed) {
     if ((needs & PICTURE_NEEDS_WAY) != 0 && !find_spans(viewed, &spans)) {
         return EXIT_INPUT;
     }
-    struct staged_scene *staged = NULL;
-    if (viewed->stage_log != NULL) {
-        staged = staged_scene_new(viewed->run, facts, viewed->stage_log, order->has_at ? &order->at : NULL);
-    }
     struct counterexample *violation =
         (needs & PICTURE_NEEDS_MOMENT) != 0 ? counterexample_of(viewed->run, facts) : NULL;
+    struct staged_scene *staged = NULL;
+    if (viewed->stage_log != NULL) {
+        staged = staged_scene_new(viewed->run, facts, viewed->stage_log, order->has_at ? &order->at : NULL, violation);
+    }
     const bool is_at_violation = violation != NULL && (!order->has_at || order->at == violation->at);
     if (is_at_violation) {
         cluster_view = scene_of_violation(viewed->run, facts, violation);

@@ -484,12 +484,42 @@ void story_insert(struct story *story, const struct story_line *line) {
     story->lines[place] = *line;
 }
 
+/* Where the text has this name, and not a longer one; NULL: nowhere. */
+static const char *find_name(const char *text, const char *name) {
+    const char *at = strstr(text, name);
+    while (at != NULL && at[strlen(name)] >= '0' && at[strlen(name)] <= '9') {
+        at = strstr(at + 1, name);
+    }
+    return at;
+}
+
+/* Whether the line is about a single node, which no line of the violation names. */
+static bool is_of_bystander(const struct run *run, const struct story_line *line, const struct story *story) {
+    for (node_id node = 0; node < run->scenario->node_count && strstr(line->text, " and ") == NULL; node++) {
+        const struct phrase name = names_node(run->scenario, node);
+        if (find_name(line->text, name.text) != line->text) {
+            continue;
+        }
+        for (uint32_t i = 0; i < story->count; i++) {
+            if (story->lines[i].is_violation && find_name(story->lines[i].text, name.text) != NULL) {
+                return false;
+            }
+        }
+        return true;
+    }
+    return false;
+}
+
 /* Inserts the last lines of the draft until `at`, and frees it. */
-static void insert_last(const struct run *run, struct draft *draft, sim_time at, uint32_t most, struct story *story) {
+static void insert_last(const struct run *run, struct draft *draft, sim_time at, uint32_t most, bool is_of_all,
+                        struct story *story) {
     sort(draft);
-    for (uint32_t i = draft->count; i-- > 0 && most > 0;) {
-        if (draft->lines[i].at <= at && story->count + 1 < STORY_LINES) {
-            use_names(run, &draft->lines[i], 1);
+    for (uint32_t i = draft->count; i-- > 0 && most > 0 && story->count + 1 < STORY_LINES;) {
+        if (draft->lines[i].at > at) {
+            continue;
+        }
+        use_names(run, &draft->lines[i], 1);
+        if (is_of_all || !is_of_bystander(run, &draft->lines[i], story)) {
             story_insert(story, &draft->lines[i]);
             most--;
         }
@@ -507,8 +537,8 @@ void story_add_causes(const struct run *run, sim_time at, bool is_of_nodes, stru
         add_votes(run, &others, at);
         add_log_changes(run, &others, at);
     }
-    insert_last(run, &faults, at, MOST_OF_FAULTS, story);
-    insert_last(run, &others, at, is_of_nodes ? MOST_OF_NODES : MOST_FOR_CLIENTS, story);
+    insert_last(run, &faults, at, MOST_OF_FAULTS, !is_of_nodes, story); /* clients do not see which node failed */
+    insert_last(run, &others, at, is_of_nodes ? MOST_OF_NODES : MOST_FOR_CLIENTS, false, story);
 }
 
 struct story_line *story_tell_all(const struct run *run, uint32_t *count) {

@@ -38,7 +38,8 @@ static struct layout lay_out(uint32_t regions, uint32_t nodes, double width, dou
                                     .clients = {1}};
         snprintf(place->label, sizeof place->label, "%s", cities[it.map->count].name);
     }
-    map_lay_out(it.map, ruler, width, height);
+    it.map->is_race = width < 1000;
+    ck_assert(map_lay_out(it.map, ruler, (struct rect){0, 0, width, height}, 60));
     for (uint32_t place = 0; place < regions; place++) {
         for (uint32_t rank = 0; rank < it.map->places[place].nodes[0]; rank++) {
             it.ends[it.count++] = (struct wall_end){.place = place, .at = map_node_point(it.map, 0, place, rank)};
@@ -130,7 +131,7 @@ static void check_ring(const struct layout *it, struct walls *walls, const char 
 }
 
 static void check_partition(const struct layout *it, const char *name) {
-    struct walls walls = {.map = it->map, .has_answers = it->map->width < 1000}; /* as in the race */
+    struct walls walls = {.map = it->map};
     ck_assert(walls_add(&walls, it->ends, it->count));
     check_ring(it, &walls, name);
     walls_free(&walls);
@@ -169,53 +170,50 @@ START_TEST(a_ring_can_divide_a_region) {
 END_TEST
 
 /* The nodes in `behind` are a group, and each node in `alone` is one. Both have a bit for each node. */
-static void check_stage(struct canvas *canvas, uint32_t count, uint32_t behind, uint32_t alone) {
+static void check_stage(struct canvas *canvas, uint32_t regions, uint32_t count, uint32_t behind, uint32_t alone) {
     struct moment_node nodes[STAGE_MOST_NODES];
+    struct fact_node named[STAGE_MOST_NODES];
     bool cuts[STAGE_MOST_NODES * STAGE_MOST_NODES];
-    struct layout it = {.map = memory_new(1, sizeof *it.map), .count = count};
-    *it.map = (struct map){.count = 1, .width = 600, .height = 500, .radius = 32};
-    struct walls walls = {.map = it.map};
-    struct stage_ring ring = {.area = {0, 0, 600, 500},
-                              .centre = {300, 250},
-                              .reach = {220, 170},
-                              .radius = 24,
-                              .count = count,
-                              .walls = &walls};
     for (uint32_t i = 0; i < count; i++) {
         nodes[i] = (struct moment_node){.look.is_up = true};
-        ring.order[i] = i;
-        it.ends[i] = (struct wall_end){.at = stage_ring_point(&ring, i, 1), .is_behind = (behind >> i & 1) != 0};
-        ring.names[i] =
-            (struct rect){it.ends[i].at.x - 50, it.ends[i].at.y + (it.ends[i].at.y < 250 ? -64 : 36), 100, 29};
+        named[i] = (struct fact_node){.name = "store/1", .region = i % regions};
         for (uint32_t k = 0; k < count; k++) {
             const bool is_one_alone = i != k && ((alone >> i | alone >> k) & 1) != 0;
             cuts[i * count + k] = (behind >> i & 1) != (behind >> k & 1) || is_one_alone;
         }
     }
     const struct moment moment = {.nodes = nodes, .node_count = count, .cuts = cuts};
-    stage_draw_wall(&(struct stage_view){.canvas = canvas, .moment = &moment}, &ring);
+    const char *const names[] = {"Virginia", "Oregon", "Ireland"};
+    const struct facts facts = {.nodes = named, .node_count = count, .regions = names, .region_count = regions};
+    const struct stage_view view = {.canvas = canvas, .facts = &facts, .moment = &moment};
+    struct stage_cluster *cluster = stage_cluster_new(&view, 0, (struct rect){0, 0, 930, 450}, true);
+    struct layout it = {.map = &cluster->map, .count = count};
+    for (uint32_t i = 0; i < count; i++) {
+        it.ends[i] = cluster->ends[i];
+        it.ends[i].is_behind = (behind >> i & 1) != 0;
+    }
+    stage_plan_walls(cluster);
     if (alone == 0) {
-        ck_assert_uint_eq(walls.count, 1);
-        check_ring(&it, &walls, phrase_of("nodes %#x of %u", behind, count).text);
+        ck_assert_uint_eq(cluster->walls.count, 1);
+        check_ring(&it, &cluster->walls, phrase_of("nodes %#x of %u in %u regions", behind, count, regions).text);
     }
     for (uint32_t pair = 0; pair < count * count && alone != 0; pair++) {
-        const struct way way = stage_way(&ring, it.ends[pair / count].at, it.ends[pair % count].at);
+        const struct way way = walls_way(&cluster->walls, it.ends[pair / count], it.ends[pair % count]);
         ck_assert_msg((way.reach < 1) == cuts[pair], "nodes %#x and %#x: pair %u", behind, alone, pair);
     }
-    walls_free(&walls);
-    free(it.map);
+    stage_cluster_free(cluster);
 }
 
-/* Each minority of three, five and seven nodes. Of five nodes, also with a third group. */
-START_TEST(a_stage_without_regions_has_rings_too) {
+/* Each minority of three, five and seven nodes, in one to three places. Of five nodes, also with a third group. */
+START_TEST(each_group_of_a_stage_has_its_ring) {
     struct canvas *canvas = canvas_new(CANVAS_PNG, 8, 8, THEME_LIGHT, "");
     for (uint32_t count = 3; count <= 7; count += 2) {
         for (uint32_t behind = 1; behind < 1u << count; behind++) {
             if (2 * (uint32_t)__builtin_popcount(behind) < count) {
-                check_stage(canvas, count, behind, 0);
+                check_stage(canvas, (uint32_t)_i, count, behind, 0);
             }
             if (count == 5 && behind % 2 == 0) {
-                check_stage(canvas, count, behind, 1);
+                check_stage(canvas, (uint32_t)_i, count, behind, 1);
             }
         }
     }
@@ -229,7 +227,7 @@ static Suite *make_suite(void) {
     tcase_set_timeout(tests, 600);
     tcase_add_loop_test(tests, no_live_message_crosses_the_ring_around_regions, 2, MOST_REGIONS + 1);
     tcase_add_test(tests, a_ring_can_divide_a_region);
-    tcase_add_test(tests, a_stage_without_regions_has_rings_too);
+    tcase_add_loop_test(tests, each_group_of_a_stage_has_its_ring, 1, 4);
     suite_add_tcase(suite, tests);
     return suite;
 }

@@ -60,7 +60,7 @@ static void check_pictures(const char *path, const struct scenario *scenario, st
     struct scene *cluster_view = scene_new(scenario, 0, &moment), *diagram = scene_new(scenario, 0, &slice);
     struct spans spans = slowest_of(run);
     struct architecture *architecture = architecture_of_run(run, -1);
-    struct staged_scene *staged = staged_scene_new(run, facts, log, NULL);
+    struct staged_scene *staged = staged_scene_new(run, facts, log, NULL, NULL);
     struct picture_data data = {.facts = facts,
                                 .staged = staged,
                                 .moment = cluster_view->moment,

@@ -801,11 +801,66 @@ START_TEST(two_forms_of_a_design_have_different_names_in_the_timeline) {
 }
 END_TEST
 
+static struct rect rect_of(const struct user *user, enum race_item item, int64_t which) {
+    uint32_t count;
+    const struct canvas_target *targets = canvas_targets(user->canvas, &count);
+    while (count > 0 && (targets[count - 1].node != item || targets[count - 1].until != which)) {
+        count--;
+    }
+    ck_assert_uint_gt(count, 0);
+    return targets[count - 1].rect;
+}
+
+START_TEST(controls_stay_where_they_are) {
+    struct user *user = open_race(STORES(THREE_REGIONS, RAFT_AND_QUORUMS));
+    const double nodes = rect_of(user, RACE_NODES_STEP, 1).x, seed = rect_of(user, RACE_SEED_STEP, 1).x;
+    press(user, "More nodes");
+    press(user, "More load");
+    press(user, "More load");
+    press(user, "More load");
+    ck_assert_double_eq(rect_of(user, RACE_NODES_STEP, 1).x, nodes);
+    ck_assert_double_eq(rect_of(user, RACE_SEED_STEP, 1).x, seed);
+    close_race(user);
+}
+END_TEST
+
+START_TEST(the_seed_changes_and_one_link_is_cut) {
+    struct user *user = open_race(STORES(THREE_REGIONS, RAFT_AND_QUORUMS));
+    const struct side *side = &user->race->sides[0];
+    press(user, "Next seed");
+    ck_assert(side[0].scenario->seed == 2 && side[1].scenario->seed == 2);
+    choose(user, "Change the round trip between Virginia and Tokyo", "Cut this link");
+    expect_said(user, "A link between Virginia and Tokyo is cut");
+    const sim_time now = race_now(user->race);
+    ck_assert_int_eq(
+        race_is_cut_at(side, now, 0, 1) + race_is_cut_at(side, now, 0, 2) + race_is_cut_at(side, now, 1, 2), 1);
+    expect_repeatable(user);
+    press(user, "Heal");
+    rest(user);
+    expect_said(user, "The network is whole again");
+    close_race(user);
+}
+END_TEST
+
+START_TEST(the_sentence_tells_reads_from_writes) {
+    struct user *user = open_race(race_usual_scenario);
+    press(user, "Raise r");
+    choose(user, "Cut off or remove Virginia", "Cut off Virginia");
+    press(user, "Heal");
+    rest(user);
+    expect_said(user, "Quorum (r: 2) let Virginia write, but not read");
+    close_race(user);
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("the race");
     TCase *cases = tcase_create("race");
     tcase_add_test(cases, a_stale_read_is_caused_and_cured);
     tcase_add_test(cases, the_trip_of_a_user_is_not_that_of_the_leader);
+    tcase_add_test(cases, controls_stay_where_they_are);
+    tcase_add_test(cases, the_seed_changes_and_one_link_is_cut);
+    tcase_add_test(cases, the_sentence_tells_reads_from_writes);
     tcase_add_test(cases, a_lost_write_is_called_lost);
     tcase_add_loop_test(cases, a_preview_shows_what_the_whole_run_will, 0, 2);
     tcase_add_test(cases, a_loss_that_later_writes_hide_has_a_note);

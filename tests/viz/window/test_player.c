@@ -108,7 +108,9 @@ START_TEST(it_shows_the_nodes_and_the_story) {
     ck_assert(!player_is_playing(player));
     ck_assert(shows("partition") && shows("What happened"));
     ck_assert(shows("the leader store/2 is cut off") && !shows("Last events"));
-    player_press(player, PLAYER_PAGE);
+    for (int page = 0; page < 3; page++) {
+        player_press(player, PLAYER_PAGE);
+    }
     ck_assert(shows("Last events"));
 }
 END_TEST
@@ -116,7 +118,7 @@ END_TEST
 START_TEST(a_failing_run_opens_at_what_broke) {
     open_violated("expect=[]");
     struct canvas *canvas = draw(1600, 900);
-    ck_assert(has_label(canvas, "VIOLATED") && has_label(canvas, "A node goes back on a vote or promise"));
+    ck_assert(shows_start("VIOLATED") && has_label(canvas, "A node goes back on a vote or promise"));
     ck_assert(!shows_start("failure") && !shows_start("Failure"));
     ck_assert_int_eq(player_now(player), 1367665257);
     canvas_free(canvas);
@@ -128,7 +130,7 @@ END_TEST
 
 START_TEST(an_expected_violation_is_no_green_verdict) {
     open_violated("expect=[{\"check\": \"election-safety\", \"is\": \"violated\"}]");
-    ck_assert(shows("VIOLATED, as expected") && !shows("HOLDS") && !shows("VIOLATED"));
+    ck_assert(shows_start("VIOLATED, as expected") && !shows_start("HOLDS") && !shows("VIOLATED"));
 }
 END_TEST
 
@@ -210,6 +212,7 @@ START_TEST(a_search_can_be_abandoned_and_begun_again) {
 END_TEST
 
 START_TEST(a_click_on_a_line_of_the_story_goes_there) {
+    player_press(player, PLAYER_PAGE);
     struct canvas *canvas = draw(1600, 900);
     const struct label *line = find_label(canvas, "4.000 s"); /* its words are on the timeline, too */
     ck_assert_ptr_nonnull(line);
@@ -448,7 +451,7 @@ START_TEST(a_click_on_a_node_opens_it) {
     bool is_open = false;
     for (uint32_t i = 0; i < canvas_label_count(canvas); i++) {
         const struct label *label = canvas_label(canvas, i);
-        is_open = is_open || (strcmp(label->text, name) == 0 && label->rect.x > 1250 && label->rect.y < 100);
+        is_open = is_open || (strcmp(label->text, name) == 0 && label->rect.x > 980 && label->rect.y < 80);
     }
     ck_assert_msg(is_open, "%s is not in the inspector", name);
     canvas_free(canvas);
@@ -496,7 +499,8 @@ START_TEST(a_message_is_followed_to_its_cause_and_back) {
     double x = 0, y = 0;
     struct canvas *canvas = NULL;
     player_seek(player, 10 * SIM_SECOND);
-    for (const char *keys = "iii"; *keys != '\0'; keys++) { /* with the page of messages open, a click drops nothing */
+    for (const char *keys = "iiiii"; *keys != '\0';
+         keys++) { /* with the page of messages open, a click drops nothing */
         player_type(player, *keys);
     }
     for (int i = 0; i < 300; i++) { /* until a message is in flight */
@@ -823,7 +827,8 @@ START_TEST(an_injected_fault_keeps_the_goals) {
     ck_assert(shows("HOLDS"));
     player_seek(player, 2 * SIM_SECOND);
     player_type(player, 'c');
-    ck_assert(shows("VIOLATED") && shows("At least 90% of the reads succeed: missed"));
+    click_label("Report");
+    ck_assert(shows_start("VIOLATED") && shows("At least 90% of the reads succeed: missed"));
     const struct run *run = player_loaded_run(player)->run;
     ck_assert_uint_eq(run->expectation_count, 3);
     ck_assert(!run->expectations[0].is_gone && !run->expectations[1].is_gone && run->expectations[2].is_gone);
@@ -833,7 +838,7 @@ END_TEST
 static void assert_only_first_effect_is_gone(void) {
     const struct run *run = player_loaded_run(player)->run;
     ck_assert(run->expectations[0].is_gone && !run->expectations[1].is_gone);
-    ck_assert(run->expectations[1].verdict == VERDICT_VIOLATED && shows("VIOLATED"));
+    ck_assert(run->expectations[1].verdict == VERDICT_VIOLATED && shows_start("VIOLATED"));
 }
 
 /* As written, a request takes 20 ms. So the scenario has the first effect, and never had the second. */

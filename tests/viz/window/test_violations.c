@@ -4,7 +4,9 @@
 #include "sim/check/checks.h"
 #include "sim/run/words/names.h"
 #include "sim/run/words/short_times.h"
+#include "sim/scenario/model_traits.h"
 #include "tests/viz/made_facts.h"
+#include "viz/run/request_marks.h"
 #include "viz/window/player_internal.h"
 
 #include <check.h>
@@ -59,6 +61,85 @@ static void click(struct player *player, const char *label) {
     canvas_free(canvas);
 }
 
+/* ---- A model in which one node lacks the planted bug ---- */
+
+static struct {
+    const struct model *model;
+    int32_t *bug, planted;
+    node_id node;
+} cure;
+
+static const struct model *switch_bug(const struct node *node) {
+    *cure.bug = node_self(node) == cure.node ? 0 : cure.planted;
+    return cure.model;
+}
+
+static void cured_recover(struct node *node, void *state) {
+    switch_bug(node)->recover(node, state);
+}
+
+static void cured_message(struct node *node, void *state, const struct message *message) {
+    switch_bug(node)->message(node, state, message);
+}
+
+static void cured_timer(struct node *node, void *state, uint32_t timer) {
+    switch_bug(node)->timer(node, state, timer);
+}
+
+static void cured_request(struct node *node, void *state, const struct request *request) {
+    switch_bug(node)->request(node, state, request);
+}
+
+static enum admin_answer cured_admin(struct node *node, void *state, const struct admin_request *request) {
+    return switch_bug(node)->admin(node, state, request);
+}
+
+static void cured_disk_done(struct node *node, void *state, disk_ticket ticket, bool failed) {
+    switch_bug(node)->disk_done(node, state, ticket, failed);
+}
+
+static bool happens_if_cured(const struct scenario *original, const struct counterexample *it, node_id node) {
+    struct scenario scenario = *original;
+    struct system_config system = original->systems[0];
+    struct model model = *system.model;
+    ck_assert_uint_eq(scenario.system_count, 1);
+    cure.model = system.model;
+    cure.bug = (int32_t *)((uintptr_t)system.params + traits_parameter(&model, "bug")->offset);
+    cure.planted = *cure.bug;
+    cure.node = node;
+    model.recover = cured_recover;
+    model.message = cured_message;
+    model.timer = cured_timer;
+    model.request = cured_request;
+    model.admin = model.admin != NULL ? cured_admin : NULL;
+    model.disk_done = cured_disk_done;
+    system.model = &model;
+    scenario.systems = &system;
+    struct run *run = run_execute(&scenario, &(struct run_options){.keep_probes = true});
+    struct facts *facts = facts_of_events(run);
+    struct counterexample *again = counterexample_of(run, facts);
+    const bool happens = again != NULL && again->at == it->at && again->culprit == it->culprit;
+    *cure.bug = cure.planted;
+    free(again);
+    facts_free(facts);
+    run_free(run);
+    return happens;
+}
+
+/* A ringed node has run the bug's line, if the step needs the bug at this very node. */
+static void check_ring(const char *path, const struct scenario *scenario, const struct counterexample *it) {
+    static const char *const ringed[] = {"R01", "R02", "R18", "P01"};
+    for (size_t i = 0; i < sizeof ringed / sizeof ringed[0]; i++) {
+        ck_assert_msg(strstr(path, ringed[i]) == NULL || it->culprit != NODE_NONE, "%s has no ring", path);
+    }
+    if (it->culprit != NODE_NONE && strstr(path, "disjoint-quorums") == NULL) { /* that is a setting of all nodes */
+        ck_assert_msg(happens_if_cured(scenario, it, NODE_NONE), "%s does not repeat", path);
+        ck_assert_msg(!happens_if_cured(scenario, it, it->culprit), "%s rings an innocent node", path);
+    }
+}
+
+/* ---- Violations ---- */
+
 static void check_planted_bug(const char *path) {
     struct text errors = {0};
     struct player *player = open_scenario(scenario_read(path, reading(), &errors), &errors);
@@ -70,7 +151,7 @@ static void check_planted_bug(const char *path) {
             first = check->result.at;
         }
     }
-    ck_assert_msg(!player_is_playing(player) && player_now(player) == first, "%s", path);
+    ck_assert_msg(!player_is_playing(player) && player_now(player) == it->at && it->at <= first, "%s", path);
     const char *const wanted[] = {it->headline.text, it->explanation.text, it->rule.text, "What led to it",
                                   it->state_count > 0 ? it->states[0].text : ""};
     struct canvas *canvas = draw(player);
@@ -83,8 +164,9 @@ static void check_planted_bug(const char *path) {
     }
     ck_assert_msg(strstr(all.bytes, "Before,") == NULL && strstr(all.bytes, "contradicted") == NULL, "%s", path);
     const struct story_line *last = &it->causes.lines[it->causes.count - 1];
-    ck_assert_msg(it->causes.count > 1 && last->is_violation && last->at == first, "%s", path);
-    if (check_find(it->check->name)->evidence == CHECK_PROBES) {
+    ck_assert_msg(it->causes.count > 1 && last->is_violation && last->at == it->at, "%s", path);
+    check_ring(path, run->scenario, it);
+    if (check_is_of_steps(check_find(it->check->name))) {
         ck_assert_msg(it->node == it->check->result.events[0].who && it->state_count > 0, "%s", path);
     }
     text_free(&all);
@@ -123,6 +205,56 @@ START_TEST(the_voter_without_a_disk_is_the_culprit) {
         player_tick(player, 0.1);
     }
     ck_assert(player_now(player) == it->at && !player->has_ended); /* it does not play past the violation */
+    player_free(player);
+}
+END_TEST
+
+static struct player *open_file(const char *name, const char *set) {
+    struct scenario_options options = *reading();
+    struct text errors = {0};
+    options.sets = &set;
+    options.set_count = 1;
+    return open_scenario(
+        scenario_read(phrase_of("%s/../scenarios/%s", getenv("TEST_ROOT"), name).text, &options, &errors), &errors);
+}
+
+START_TEST(a_rule_that_the_scenario_does_not_list_names_the_node) {
+    struct player *player = open_file("raft/vote-not-durable.json", "duration=4s");
+    ck_assert_str_eq(player->loaded->counterexample->check->name, "election-safety");
+    ck_assert_uint_eq(player->loaded->counterexample->culprit, 2);
+    ck_assert(says(player, "store/3 votes for store/1 in term 5") &&
+              says(player, "store/3 votes for store/2 in term 5"));
+    player_free(player);
+    player = open_file("new/raft.jsonc", "systems.store.params.bug=R18");
+    ck_assert_uint_eq(player->loaded->counterexample->culprit, 0);
+    ck_assert(says(player, "Virginia 1 acknowledges a write") && says(player, "Virginia 1 is no longer leader"));
+    player_free(player);
+}
+END_TEST
+
+START_TEST(it_opens_at_the_first_stale_read_and_accuses_no_node) {
+    struct player *player = open_file("new/quorum.jsonc", "systems.store.params.bug=Q01");
+    const struct request_marks *marks = player->loaded->facts->marks;
+    ck_assert_uint_gt(marks->stale_count, 0);
+    for (uint32_t i = 0; i < marks->stale_count; i++) {
+        ck_assert_double_le(fact_seconds(player_now(player) - marks->stale[i].invoked),
+                            (double)marks->stale[i].took_s + 1e-6);
+    }
+    ck_assert_uint_eq(player->loaded->counterexample->culprit, NODE_NONE);
+    ck_assert_uint_eq(player->script->key, player->loaded->counterexample->result.keys[0]);
+    player_free(player);
+}
+END_TEST
+
+START_TEST(stops_have_their_lengths_and_a_cut_log_its_rest) {
+    struct player *player = open_file("new/raft.jsonc", "duration=24s");
+    player_seek(player, 10800 * SIM_MILLISECOND);
+    struct moment *moment = playback_moment(player->loaded->playback);
+    const unsigned rest = (unsigned)(moment->nodes[0].end - moment->nodes[0].commit) - 5; /* five have a column */
+    const double stop_s = player->loaded->account.cells.periods[1].stop.length_s;
+    ck_assert(says(player, phrase_of(" %u more", rest).text) && says(player, "not served for 10 s"));
+    ck_assert(says(player, phrase_of("stopped for %s", phrase_seconds(stop_s).text).text));
+    moment_free(moment);
     player_free(player);
 }
 END_TEST
@@ -176,6 +308,7 @@ START_TEST(findings_and_lists_name_nodes_by_place) {
     const struct run_finding *lags = findings_find(&player->loaded->account.findings, FINDING_REPLICA_LAGS);
     ck_assert_ptr_nonnull(lags);
     ck_assert_str_eq(lags->subject.text, "store/3");
+    click(player, "Report");
     ck_assert(says(player, "Ireland falls behind") && !says(player, "store/"));
     const struct phrase members = names_members(scenario, 0, 7), target = names_target(scenario, 2);
     ck_assert_str_eq(members.text, "Virginia 1, Virginia 2, Ireland");
@@ -224,6 +357,9 @@ static Suite *make_suite(void) {
     tcase_set_timeout(tests, 600);
     tcase_add_loop_test(tests, each_planted_bug_opens_at_its_explanation, 0, 4);
     tcase_add_test(tests, the_voter_without_a_disk_is_the_culprit);
+    tcase_add_test(tests, a_rule_that_the_scenario_does_not_list_names_the_node);
+    tcase_add_test(tests, it_opens_at_the_first_stale_read_and_accuses_no_node);
+    tcase_add_test(tests, stops_have_their_lengths_and_a_cut_log_its_rest);
     tcase_add_test(tests, a_written_value_has_one_name);
     tcase_add_test(tests, times_are_as_short_as_their_order_allows);
     tcase_add_test(tests, findings_and_lists_name_nodes_by_place);

@@ -131,10 +131,12 @@ START_TEST(verdict_goals_and_products_are_those_of_the_page) {
     ck_assert(strstr(member(sentence, "cause"), "billing") == NULL &&
               strstr(member(sentence, "cause"), "bank") == NULL);
     ck_assert_int_eq(cJSON_GetArraySize(json_get(board, "goals")), 4);
+    click(member(board, "verdict"));
     cJSON_ArrayForEach(goal, json_get(board, "goals")) {
         ck_assert(has_label(canvas, member(goal, "words")));
     }
     cJSON_Delete(board);
+    click("What happened");
     ck_assert(has_label(canvas, "PostgreSQL") && has_label(canvas, "Stripe"));
     ck_assert(has_label(canvas, "shop/1 is back") && !mentions("shop ends") && !mentions(" later"));
     ck_assert(!mentions("leader") && !mentions("term 1"));
@@ -239,6 +241,7 @@ END_TEST
 
 START_TEST(a_long_story_follows_the_playhead) {
     open_player("new/checkout.jsonc", (const char *const[]){"faults.0.every=0.5s", "faults.0.count=30", NULL});
+    click("What happened");
     ck_assert(has_label(canvas, "3.000 s") && mentions(" later") && !mentions(" earlier"));
     player_seek(player, 17 * SIM_SECOND);
     draw();

@@ -4,9 +4,9 @@
 #include "viz/charts/charts.h"
 #include "viz/charts/cluster/cluster_view_internal.h"
 #include "viz/charts/cluster/cluster_view_walls.h"
-#include "viz/charts/map/map_picture.h"
 #include "viz/charts/message_key.h"
 #include "viz/charts/node_mark.h"
+#include "viz/charts/stage/stage_view.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -296,6 +296,20 @@ static void draw_transits(const struct cluster_view *view, struct rect area, dou
     free(shown);
 }
 
+/* Nodes in regions have cards. One small store is drawn like them, unless it has a chain or queues to show. */
+static bool suits_cards(const struct facts *facts, const struct moment *moment, uint32_t system) {
+    bool has_regions = true;
+    bool is_plain = facts->system_count == 1 && facts->node_count <= 9 && moment->pipeline_count == 0;
+    for (node_id id = 0; id < facts->node_count; id++) {
+        const struct fact_node *node = &facts->nodes[id];
+        if (system == CLUSTER_VIEW_ALL || node->system == system) {
+            has_regions = has_regions && node->region != CONFIG_NO_REGION;
+            is_plain = is_plain && (facts->was_led || facts->has_stale_share) && node->queue.utilisation < 0.05;
+        }
+    }
+    return has_regions || is_plain;
+}
+
 void cluster_view_draw(struct canvas *canvas, struct rect area, const struct facts *facts,
                        const struct moment *moment) {
     cluster_view_draw_system(canvas, area, facts, moment, CLUSTER_VIEW_ALL);
@@ -311,7 +325,8 @@ void cluster_view_draw_system(struct canvas *canvas, struct rect area, const str
         chart_empty(canvas, area, NULL, "there are too many nodes to draw");
         return;
     }
-    if (map_picture_draw(&(struct stage_view){.canvas = canvas, .facts = facts, .moment = moment}, system, area)) {
+    if (suits_cards(facts, moment, system) &&
+        stage_draw_cluster(&(struct stage_view){.canvas = canvas, .facts = facts, .moment = moment}, system, area)) {
         return;
     }
     struct rect room = {area.x, area.y, area.width, area.height - FOOT};

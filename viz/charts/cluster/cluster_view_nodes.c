@@ -74,9 +74,9 @@ static void draw_log(const struct cluster_view *view, struct point at, const str
     canvas_rect(canvas, (struct rect){left, top, width, CELL_HEIGHT}, pen_fill(INK_GRID, 0.5));
     for (uint64_t i = first; i < first + LOG_CELLS && i <= node->end; i++) {
         struct rect cell = {left + (double)(i - first) * CELL_WIDTH, top, CELL_WIDTH - 1, CELL_HEIGHT};
-        static const double alphas[] = {1, 0.45, 0.7};
+
         if (i <= node->commit) {
-            canvas_rect(canvas, cell, pen_fill(INK_FAINT, alphas[term_at(node, i) % 3]));
+            canvas_rect(canvas, cell, pen_fill(term_tint(term_at(node, i)).ink, 0.6));
         } else {
             struct rect outline = {cell.x + 0.5, cell.y + 0.5, cell.width - 1, cell.height - 1};
             canvas_rect(canvas, outline, pen_line(INK_FAINT, 1));

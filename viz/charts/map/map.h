@@ -1,5 +1,5 @@
-/* The places on a map, and where they are drawn. In a race, two designs share one layout. Positions are relative
- * to a map's upper left corner. */
+/* The places of a cluster as cards, and where they are drawn. In a race, two designs share one layout. Positions are
+ * relative to a map's upper left corner. */
 #ifndef VIZ_CHARTS_MAP_MAP_H
 #define VIZ_CHARTS_MAP_MAP_H
 
@@ -14,9 +14,10 @@ struct map_place {
     bool is_region, has_location;
     struct coordinates location;
     uint32_t nodes[RACE_SIDES], clients[RACE_SIDES];
-    struct point at;       /* the middle of its nodes */
+    double label_width;
+    struct point at;       /* the middle of its first row of nodes, or of their ring */
     struct point on_earth; /* differs from `at` if it had to make room */
-    struct rect box;       /* around its name, its nodes and its user */
+    struct rect box;       /* its card */
 };
 
 /* The line between two places is a parabola. */
@@ -37,32 +38,59 @@ struct map {
     uint8_t rank[RACE_SIDES][MAP_MOST_NODES];                   /* of a node within its place */
     sim_time round_trips[RACE_SIDES][MOST_PLACES][MOST_PLACES]; /* 0: the design does not use one of the places */
 
-    double name_width; /* room for a name above each node, and for its role below; 0: only places have names */
+    bool is_race;  /* cards stand on the earth if they can, and their users have room for an answer */
+    bool has_keys; /* a ring of nodes keeps its top free for a key */
 
-    double width, height, radius; /* radius: of a node that is alone in its place */
+    double width, height, radius; /* radius: of a node */
+    double name_width;            /* room for the texts of a node; 0: only for its number */
+    uint32_t lines, columns;      /* of text at a node; of nodes in a card, at most */
+    bool is_on_earth;             /* a card is narrow, with its user below its nodes */
+    bool is_ring;                 /* there is one place, whose nodes form the ring */
+    struct point ring;            /* its half axes */
+    double first_angle;
     struct projection projection;
     struct map_link links[MOST_PLACES][MOST_PLACES];
 };
 
 /* ---- map_layout.c ---- */
 
-enum { MAP_NODES_IN_ROW = 3 };
+enum { MAP_HEAD = 26, MAP_LINE = 15, MAP_ANSWER_HEIGHT = 30 };
 enum { MAP_FEW_PLACES = 4 }; /* with more, only the links of one place are drawn */
 
-void map_lay_out(struct map *map, struct canvas *ruler, double width, double height);
+/* `name_width` is that of the longest name of a node, in TYPE_STRONG. False: the area is too small for the cards. */
+bool map_lay_out(struct map *map, struct canvas *ruler, struct rect area, double name_width);
 
-double map_node_radius(const struct map *map, uint32_t place);
-struct point map_node_point(const struct map *map, uint32_t side, uint32_t place, uint32_t rank);
-struct point map_user_point(const struct map *map, uint32_t place);
 /* The point at `share` of the way from `from`, which is in place `a`, to `to`, which is in place `b`. */
 struct point map_along(const struct map *map, uint32_t a, uint32_t b, struct point from, struct point to, double share);
 struct coordinates map_coordinates(const struct projection *projection, struct point at);
+
+/* ---- map_cards.c ---- */
+
+/* Steps of map_lay_out. They leave each box relative to its place. */
+void map_measure_cards(struct map *map);
+bool map_place_on_ring(struct map *map, double name_width);
+void map_crowd(struct map *map); /* in rows, even if they touch */
+
+struct point map_node_point(const struct map *map, uint32_t side, uint32_t place, uint32_t rank);
+struct point map_ring_point(const struct map *map, double rank);
+struct point map_user_point(const struct map *map, uint32_t place);
+struct rect map_node_cell(const struct map *map, uint32_t place, struct point node); /* around it and its texts */
+bool map_has_name_above(const struct map *map, struct point node);
+enum type_style map_name_style(const struct map *map);
 
 /* ---- map_marks.c ---- */
 
 enum { MAP_CURVE_POINTS = 33 };
 
 void land_draw(struct canvas *canvas, const struct map *map, struct rect area);
-struct rect map_draw_user(struct canvas *canvas, struct point at); /* returns where a click hits it */
+struct point map_on_canvas(struct rect area, struct point at);
+void map_draw_card(struct canvas *canvas, const struct map *map, struct rect area, uint32_t place);
+void map_clear_text(struct canvas *canvas, const struct map *map, struct point middle, double width); /* of lines */
+struct rect map_draw_title(struct canvas *canvas, const struct map *map, struct rect area, uint32_t place,
+                           enum ink ink);
+void map_draw_user(struct canvas *canvas, struct point at, double scale, enum ink ink);
+/* The middle of a line of text at a node, on the canvas. Line 0 is its name, which shrinks to its number if it must. */
+struct point map_text_point(const struct map *map, struct rect area, struct point node, uint32_t line);
+const char *map_node_name(const struct map *map, const char *name);
 
 #endif

@@ -256,7 +256,10 @@ static bool find_detour(const struct ground *ground, struct way *way) {
 /* ---- Building a wall ---- */
 
 static double radius_of(const struct map *map, const struct wall_end *end) {
-    return end->is_user ? USER_RADIUS : map_node_radius(map, end->place);
+    if (end->is_user) {
+        return map->is_on_earth ? USER_RADIUS : 4;
+    }
+    return map->radius;
 }
 
 static struct rect spot(struct point at) {
@@ -274,7 +277,7 @@ static uint32_t places_on(const struct wall_end *ends, uint32_t count, bool is_b
 
 /* Adds the boxes of these set, with rounded corners and some room around them. */
 static void paint_places(const struct map *map, float *depths, uint32_t set, double room) {
-    const double corner = 20;
+    const double corner = 14;
     for (uint32_t place = 0; place < map->count; place++) {
         const struct rect box = map->places[place].box;
         if ((set >> place & 1) != 0) {
@@ -327,8 +330,13 @@ static void add_corridors(const struct map *map, float *depths, const struct wal
         is_joined[newest] = true;
         for (uint32_t i = 0; i < count * count; i++) {
             const uint32_t a = i / count, b = i % count;
-            if (is_joined[a] && !is_joined[b] && ends[b].is_behind && distance_of(ends[a].at, ends[b].at) < shortest) {
-                shortest = distance_of(ends[a].at, ends[b].at);
+            if (!is_joined[a] || is_joined[b] || !ends[b].is_behind) {
+                continue;
+            }
+            const bool is_in_card = ends[a].place == ends[b].place && (outside >> ends[a].place & 1) == 0;
+            const double length = is_in_card ? 0 : distance_of(ends[a].at, ends[b].at);
+            if (length < shortest) {
+                shortest = length;
                 way.from = ends[a];
                 way.to = ends[b];
                 newest = b;
@@ -337,10 +345,36 @@ static void add_corridors(const struct map *map, float *depths, const struct wal
         if (isinf(shortest)) {
             break;
         }
-        add_corridor(map, depths, obstacles, &way);
+        if (shortest > 0) {
+            add_corridor(map, depths, obstacles, &way);
+        }
     }
     free(obstacles[0]);
     free(obstacles[1]);
+}
+
+/* Corridors may close around an empty spot, which would get a ring of its own. */
+static void fill_holes(const struct map *map, float *depths, const struct wall_end *ends, uint32_t count) {
+    const int columns = columns_of(map), cells = columns * rows_of(map);
+    int *queue = memory_new((size_t)cells + count + 1, sizeof *queue), queued = 1; /* it begins at a corner */
+    bool *is_open = memory_new((size_t)cells, sizeof *is_open);
+    for (uint32_t i = 0; i < count; i++) {
+        if (!ends[i].is_behind) {
+            queue[queued++] = cell_near(map, ends[i].at);
+        }
+    }
+    for (int i = 0; i < 4 * queued; i++) {
+        const int steps[] = {-1, 1, -columns, columns}, next = queue[i / 4] + steps[i % 4];
+        if (next >= 0 && next < cells && !is_open[next] && depths[next] <= 0) {
+            is_open[next] = true;
+            queue[queued++] = next;
+        }
+    }
+    for (int i = 0; i < cells; i++) {
+        depths[i] = depths[i] <= 0 && !is_open[i] ? 1 : depths[i];
+    }
+    free(queue);
+    free(is_open);
 }
 
 bool walls_add(struct walls *walls, const struct wall_end *ends, uint32_t count) {
@@ -357,19 +391,23 @@ bool walls_add_around(struct walls *walls, const struct wall_end *ends, uint32_t
         return false;
     }
     float *depths = walls->depths[walls->count++] = depths_new(map);
-    paint_places(map, depths, behind & ~outside, 7);
-    for (const struct wall_end *it = ends; it < ends + count && walls->has_answers && map->count <= MAP_FEW_PLACES;
-         it++) {
+    paint_places(map, depths, behind & ~outside, map->is_race ? 4 : 1);
+    for (const struct wall_end *it = ends; it < ends + count && map->is_race && map->count <= MAP_FEW_PLACES; it++) {
         const struct rect box = map->places[it->place].box;
         if (it->is_user && (outside >> it->place & 1) == 0) {
-            paint(map, depths, (struct rect){it->at.x - ANSWER_REACH, box.y + 20, 2 * ANSWER_REACH, box.height - 6}, 27,
+            paint(map, depths,
+                  (struct rect){box.x + box.width / 2 - ANSWER_REACH, box.y + 20, 2 * ANSWER_REACH, box.height - 6}, 27,
                   false);
         }
     }
     for (uint32_t i = 0; i < area_count; i++) {
         paint_enclosure(map, depths, &areas[i]);
     }
-    if (area_count != 1) { /* a single area holds all ends */
+    bool is_one_area = area_count == 1;
+    for (const struct wall_end *it = ends; it < ends + count && is_one_area; it++) {
+        is_one_area = !it->is_behind || enclosure_holds(areas, it->at);
+    }
+    if (!is_one_area) {
         add_corridors(map, depths, ends, count);
     }
     for (int turn = 0; turn < 2; turn++) { /* the other side is taken out last */
@@ -378,6 +416,9 @@ bool walls_add_around(struct walls *walls, const struct wall_end *ends, uint32_t
                 paint(map, depths, spot(it->at), radius_of(map, it) + (it->is_behind ? 9 : 4), !it->is_behind);
             }
         }
+    }
+    if (!is_one_area && ((behind & (behind - 1)) != 0 || (behind & outside) != 0)) {
+        fill_holes(map, depths, ends, count);
     }
     return true;
 }
@@ -398,8 +439,9 @@ static uint32_t cross_cell(struct point corner, const float depths[4], struct po
     for (int i = 0; i < 4; i++) {
         const int k = (i + 1) % 4;
         if ((depths[i] > 0) != (depths[k] > 0)) {
-            const struct point at =
-                between(corners[i], corners[k], (double)depths[i] / (double)(depths[i] - depths[k]));
+            /* Not at the very corner, where the ends of more than two pieces would meet. */
+            const double share = fmin(fmax((double)depths[i] / (double)(depths[i] - depths[k]), 0.01), 0.99);
+            const struct point at = between(corners[i], corners[k], share);
             ends[count++] = (struct point){corner.x + at.x, corner.y + at.y};
         }
     }
@@ -496,6 +538,7 @@ struct way walls_way(struct walls *walls, struct wall_end from, struct wall_end 
         ground.is_inside[i] = depth_at(walls->map, walls->depths[i], from.at) > 0;
     }
     if (!is_clear(&ground, to.at)) {
+        ground.clearance = 0.5; /* it also ends where it only grazes a wall */
         way.reach = clear_share(&ground, &way);
         return way;
     }

@@ -25,10 +25,9 @@ struct way {
     struct point detour[MAP_CURVE_POINTS];
 };
 
-/* Set `map` and `has_answers`, and leave the rest zero. */
+/* Set `map`, and leave the rest zero. */
 struct walls {
     const struct map *map;
-    bool has_answers; /* below the users; a ring takes them in, if the map has few places */
     float *depths[MOST_WALLS];
     uint32_t count;
     struct way *detours; /* found so far */
@@ -37,7 +36,7 @@ struct walls {
 
 /* False, and adds nothing, if all ends are on one side, or if there are too many walls. */
 bool walls_add(struct walls *walls, const struct wall_end *ends, uint32_t count);
-/* The same, for a ring that also takes in these areas. Together they hold all ends behind it. */
+/* The same, for a ring that also takes in these areas.  */
 bool walls_add_around(struct walls *walls, const struct wall_end *ends, uint32_t count, const struct enclosure *areas,
                       uint32_t area_count);
 void walls_free(struct walls *walls);

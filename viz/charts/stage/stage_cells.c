@@ -6,12 +6,14 @@
 #include <math.h>
 #include <string.h>
 
-enum { TALLEST_ROW = 42, INDICES = 16, COLUMN_GAP = 16, FOOT = 18, NOTED_FROM = 26 };
+enum { TALLEST_ROW = 36, REST_WIDTH = 54, INDICES = 16, COLUMN_GAP = 16, FOOT = 18, NOTED_FROM = 24 };
 
 struct table {
     const struct stage_view *view;
     struct rect area;
     double left, top, width, height; /* of the first cell, with its margins */
+    uint64_t columns[STAGE_COLUMNS]; /* those of the stage that have room */
+    uint32_t count;
     const struct stage_item *cells[STAGE_MOST_NODES][STAGE_COLUMNS];
 };
 
@@ -19,20 +21,34 @@ double stage_cells_height(const struct stage_view *view) {
     return STAGE_HEADING + INDICES + view->stage->script->node_count * TALLEST_ROW + FOOT + STAGE_LINE + 4;
 }
 
-static bool is_after_gap(const struct stage *stage, uint32_t column) {
-    return stage->columns[column] != stage->columns[0] + column;
+static bool is_after_gap(const struct table *table, uint32_t column) {
+    return table->columns[column] != table->columns[0] + column;
 }
 
 static double column_x(const struct table *table, uint32_t column) {
-    return table->left + column * table->width + (is_after_gap(table->view->stage, column) ? COLUMN_GAP : 0);
+    return table->left + column * table->width + (is_after_gap(table, column) ? COLUMN_GAP : 0);
+}
+
+/* A cell is wide enough for its text. If not all columns fit then, the outer ones are left out. */
+static void choose_columns(struct table *table, double room) {
+    const struct stage *stage = table->view->stage;
+    bool has_values = false;
+    for (const struct stage_item *it = stage->now.items; it < stage->now.items + stage->now.count; it++) {
+        has_values = has_values || (it->kind == STAGE_CELL && strlen(it->text) > 2);
+    }
+    const bool is_log = table->view->moment->nodes[stage->script->first].has_log;
+    table->count = is_log ? (uint32_t)fmin(fmax(room / (has_values ? 33 : 22), 9), STAGE_COLUMNS) : STAGE_COLUMNS;
+    const uint32_t skipped = stage->columns[0] > 1 ? (STAGE_COLUMNS - table->count) / 2 : 0;
+    memcpy(table->columns, stage->columns + skipped, table->count * sizeof *table->columns);
+    table->width = fmin(room / table->count, 1.3 * TALLEST_ROW);
 }
 
 static void sort_cells(struct table *table) {
     const struct stage *stage = table->view->stage;
     for (uint32_t i = 0; i < stage->now.count; i++) {
         const struct stage_item *item = &stage->now.items[i];
-        for (uint32_t c = 0; c < STAGE_COLUMNS && item->kind == STAGE_CELL; c++) {
-            if (stage->columns[c] == item->index) {
+        for (uint32_t c = 0; c < table->count && item->kind == STAGE_CELL; c++) {
+            if (table->columns[c] == item->index) {
                 table->cells[item->node - stage->script->first][c] = item;
             }
         }
@@ -51,14 +67,14 @@ static struct phrase column_name(const struct table *table, uint32_t column) {
             return phrase_of("yours");
         }
     }
-    return phrase_of("%" PRIu64, stage->columns[column]);
+    return phrase_of("%" PRIu64, table->columns[column]);
 }
 
 static void draw_indices(const struct table *table) {
     const struct stage *stage = table->view->stage;
     struct stage_label label = {.anchor = ANCHOR_MIDDLE, .style = TYPE_AXIS, .ink = INK_FAINT};
     double free_from = -INFINITY; /* in narrow columns, only some indices are written */
-    for (uint32_t c = 0; c < STAGE_COLUMNS; c++) {
+    for (uint32_t c = 0; c < table->count; c++) {
         label.at = (struct point){column_x(table, c) + table->width / 2, table->top - INDICES / 2.0};
         const struct phrase index = column_name(table, c);
         const double half = canvas_measure(table->view->canvas, TYPE_AXIS, index.text) / 2;
@@ -66,7 +82,7 @@ static void draw_indices(const struct table *table) {
             stage_draw_label(table->view->canvas, table->area, label, index.text);
             free_from = label.at.x + half + 6;
         }
-        if (c > 0 && is_after_gap(stage, c) && !is_after_gap(stage, c - 1)) {
+        if (c > 0 && is_after_gap(table, c) && !is_after_gap(table, c - 1)) {
             const double x = column_x(table, c) - COLUMN_GAP / 2.0;
             for (int dot = -1; dot <= 1; dot++) {
                 canvas_circle(table->view->canvas, x + 4 * dot,
@@ -138,14 +154,14 @@ static void draw_cell(const struct table *table, const struct stage_item *cell, 
     const bool has_note = cell->note[0] != '\0' && box.height >= NOTED_FROM &&
                           canvas_measure(canvas, TYPE_AXIS, cell->note) <= table->width - 1;
     const struct point at = {box.x + box.width / 2, box.y + box.height / 2 - (has_note ? 6.2 : 0)};
-    stage_draw_box(canvas, box, stage_shade(is_up ? cell->colour : 0), cell->is_hollow, "");
+    stage_draw_box(canvas, box, term_tint(is_up ? cell->colour : 0), cell->is_hollow, "");
     if (is_term(cell)) {
         const struct phrase term = phrase_of("t%s", cell->text);
         const char *const texts[] = {term.text, cell->text, NULL};
         canvas_text(canvas, at.x, at.y, ANCHOR_MIDDLE, TYPE_AXIS, INK_TEXT,
                     canvas_first_fitting(canvas, box.height >= 12 ? box.width - 2 : 0, TYPE_AXIS, texts));
     } else {
-        stage_draw_inside(canvas, at, box.width - 2, has_note ? 12 : fmin(box.height, 30), cell->text);
+        stage_draw_inside(canvas, at, box.width, fmin(box.height, 12), cell->text);
     }
     if (has_note) {
         canvas_text(canvas, at.x, at.y + 12.4, ANCHOR_MIDDLE, TYPE_AXIS, INK_TEXT, cell->note);
@@ -155,9 +171,9 @@ static void draw_cell(const struct table *table, const struct stage_item *cell, 
 /* For a log that ends where there is no column. */
 static void name_end(const struct table *table, node_id id, struct point at) {
     const struct moment_node *node = &table->view->moment->nodes[id];
-    const uint64_t *columns = table->view->stage->columns;
-    bool is_shown = !node->has_log || node->end > columns[STAGE_COLUMNS - 1];
-    for (uint32_t c = 0; c < STAGE_COLUMNS; c++) {
+    const uint64_t *columns = table->columns;
+    bool is_shown = !node->has_log || node->end > columns[table->count - 1];
+    for (uint32_t c = 0; c < table->count; c++) {
         const bool has_cell = table->cells[id - table->view->stage->script->first][c] != NULL;
         is_shown = is_shown || columns[c] == node->end || (has_cell && columns[c] > node->end);
     }
@@ -175,9 +191,10 @@ static void draw_row(const struct table *table, uint32_t row) {
     const double y = table->top + row * table->height, margin = fmax(fmin(table->height / 14, 3), 0.5);
     const double gap = table->width >= 26 ? 1.5 : 0.5;
     const char *note = "";
+    uint64_t last = 0;
     double end = table->left;
     stage_draw_row_name(view, (struct rect){table->area.x, y, table->left - table->area.x, table->height}, id);
-    for (uint32_t c = 0; c < STAGE_COLUMNS; c++) {
+    for (uint32_t c = 0; c < table->count; c++) {
         const struct rect box = {column_x(table, c) + gap, y + margin, table->width - 2 * gap,
                                  table->height - 2 * margin};
         if (table->cells[row][c] == NULL) {
@@ -193,6 +210,21 @@ static void draw_row(const struct table *table, uint32_t row) {
             note = conflict;
         }
         end = box.x + box.width;
+        last = table->columns[c];
+    }
+    if (note[0] == '\0') { /* name_end tells of a log that ends in the gap */
+        last = table->columns[table->count - 1];
+    }
+    if (view->moment->nodes[id].end > last) {
+        const uint64_t rest = view->moment->nodes[id].end - last;
+        const struct stage_label more = {{column_x(table, table->count - 1) + table->width + 4, y + table->height / 2},
+                                         ANCHOR_START,
+                                         TYPE_SMALL_STRONG,
+                                         INK_TEXT,
+                                         false};
+        if (!stage_draw_label(view->canvas, table->area, more, phrase_of("%" PRIu64 " more", rest).text)) {
+            stage_draw_label(view->canvas, table->area, more, phrase_of("+%" PRIu64, rest).text);
+        }
     }
     if (!view->moment->nodes[id].look.is_up) {
         note = note[0] != '\0' ? "down; it has committed another entry" : "down";
@@ -221,8 +253,8 @@ static double commit_x(const struct table *table) {
     for (node_id id = script->first; id < script->first + script->node_count; id++) {
         commit = view->moment->nodes[id].commit > commit ? view->moment->nodes[id].commit : commit;
     }
-    for (uint32_t c = 0; c < STAGE_COLUMNS; c++) {
-        if (view->stage->columns[c] == commit) {
+    for (uint32_t c = 0; c < table->count; c++) {
+        if (table->columns[c] == commit) {
             return column_x(table, c) + table->width;
         }
     }
@@ -247,7 +279,7 @@ void stage_draw_cells(const struct stage_view *view, struct rect area) {
     table.area.y -= 6;
     table.area.height += 6;
     table.left = area.x + stage_row_name_width(view, area);
-    table.width = fmin((area.x + area.width - table.left - COLUMN_GAP) / STAGE_COLUMNS, 1.2 * TALLEST_ROW);
+    choose_columns(&table, area.x + area.width - table.left - COLUMN_GAP - REST_WIDTH);
     table.height = fmin(fmax((area.y + area.height - table.top - FOOT) / rows, 2), TALLEST_ROW);
     sort_cells(&table);
     draw_indices(&table);

@@ -10,7 +10,6 @@ enum { STAGE_HEADING = 26, STAGE_LINE = 15 };
 
 /* ---- Colours, boxes and texts (stage_marks.c) ---- */
 
-struct pen stage_shade(uint64_t colour);
 enum ink stage_version_ink(const struct stage_version *version, sim_time at);
 enum ink stage_call_ink(const struct stage *stage, const struct stage_call *call);
 /* Text in the middle of something, as large as fits; it is left out if nothing does. */
@@ -34,50 +33,57 @@ struct rect stage_draw_heading(const struct stage_view *view, struct rect area, 
 /* The name of a node at the left of a row, and the room that such names need. */
 void stage_draw_row_name(const struct stage_view *view, struct rect row, node_id node);
 double stage_row_name_width(const struct stage_view *view, struct rect area);
-/* "3" for store/3, "V2" for Virginia 2, "Ir" for Ireland */
+/* "3" for store/3, "V2" for Virginia 2, "Ir" for Ireland. No two nodes of the stage have the same. */
 struct phrase stage_short_name(const struct stage_view *view, node_id node);
 
-/* ---- The nodes (stage_ring.c) ---- */
+/* ---- The cluster (stage_cluster.c) ---- */
 
-struct stage_ring {
+struct stage_cluster {
+    const struct stage_view *view; /* its stage may be NULL */
     struct rect area;
-    struct point centre, reach; /* `reach`: the half axes of its ellipse */
-    double radius;              /* of a node */
-    double first_angle;
+    struct map map;
+    uint32_t regions[MOST_PLACES], first_clients[MOST_PLACES]; /* by place */
+    node_id nodes[MAP_MOST_NODES];                             /* clockwise on a ring */
+    struct wall_end ends[WALL_MOST_ENDS];                      /* of `nodes`; walls add those of the users */
     uint32_t count;
-    node_id order[STAGE_MOST_NODES];     /* clockwise */
-    uint32_t places[STAGE_MOST_NODES];   /* in `order`, by the number of a node in its system */
-    struct rect names[STAGE_MOST_NODES]; /* by place: the room for a node's name, which a wall takes in */
-    struct walls *walls;                 /* on a map that has the size of `area`, and one place for all nodes */
+    struct walls walls;
+    uint32_t cut_links, one_way_links;
+    uint32_t cut_off; /* a bit for each place that is wholly behind a wall */
 };
 
-/* `place` need not be whole. A `distance` of 1 is on the ring, and 0 is its centre. */
-struct point stage_ring_point(const struct stage_ring *ring, double place, double distance);
-void stage_draw_ring(const struct stage_view *view, struct rect area);
-/* A node with its version or else its badge, its countdown, and the targets for clicks. */
-void stage_draw_node(const struct stage_view *view, node_id id, struct point at, double radius, bool shows_badge);
-struct phrase stage_node_note(const struct stage_view *view, node_id id, enum ink *ink); /* "holds a read lease" */
+/* Without `has_places`, all nodes are on one ring. NULL: they do not fit. */
+struct stage_cluster *stage_cluster_new(const struct stage_view *view, uint32_t system, struct rect area,
+                                        bool has_places);
+void stage_cluster_free(struct stage_cluster *it);
+uint32_t stage_index_of(const struct stage_cluster *it, node_id endpoint); /* `count`: it is not among the nodes */
+uint32_t stage_place_of(const struct stage_cluster *it, uint32_t region);  /* MOST_PLACES: it has no card */
+
+/* ---- The nodes (stage_nodes.c) ---- */
+
+void stage_draw_nodes(const struct stage_cluster *it);
+/* A node with its version, its term or its badge, its countdown, and the targets for clicks. */
+void stage_draw_node(const struct stage_view *view, node_id id, struct point at, double radius);
+struct phrase stage_nodes_legend(const struct stage_view *view);
 
 /* ---- The wall of a partition (stage_wall.c) ---- */
 
 /* Numbers the groups of nodes that reach each other, from 0. Returns how many there are, or 0 if the cut links do not
  * split the nodes into groups. A node that is down gets the group of the one before it. */
 uint32_t stage_find_groups(const struct moment *moment, const node_id *nodes, uint32_t count, uint32_t *groups);
-void stage_draw_wall(const struct stage_view *view, const struct stage_ring *ring);
-/* The way between two points of the canvas, for way_point and way_draw. */
-struct way stage_way(const struct stage_ring *ring, struct point from, struct point to);
+void stage_plan_walls(struct stage_cluster *it);
+void stage_draw_walls(struct stage_cluster *it, struct rect *foot); /* its legend takes room from the left of `foot` */
+bool stage_is_cut(const struct stage_view *view, node_id from, node_id to); /* one of them may be a client */
 
 /* ---- Messages (stage_messages.c) ---- */
 
-bool stage_shows_message(const struct stage_view *view, uint32_t index); /* also on a map */
-void stage_draw_message_lines(const struct stage_view *view, const struct stage_ring *ring);
-void stage_draw_messages(const struct stage_view *view, const struct stage_ring *ring);
+void stage_draw_message_lines(struct stage_cluster *it);
+void stage_draw_messages(struct stage_cluster *it, struct rect *foot);
 
 /* ---- Beside the nodes ---- */
 
 double stage_cells_height(const struct stage_view *view); /* the most that they can use */
 void stage_draw_cells(const struct stage_view *view, struct rect area);
-void stage_draw_rounds(const struct stage_view *view, struct rect area);
+double stage_draw_rounds(const struct stage_view *view, struct rect area); /* returns the height that it takes */
 void stage_draw_versions(const struct stage_view *view, struct rect area);
 
 /* ---- Instead of the ring (stage_spread.c, stage_merge.c, stage_pages.c) ---- */

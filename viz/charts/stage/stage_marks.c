@@ -9,12 +9,6 @@
 
 enum { MOST_LEGEND_LINES = 3, LEAST_TEXT_ROW = 13, KEY_BUTTON = 30 };
 
-/* Terms and ballots differ only in their shade of grey, because colours stand for values and outcomes. */
-struct pen stage_shade(uint64_t colour) {
-    static const double alphas[] = {0.48, 0.16, 0.32};
-    return pen_fill(INK_FAINT, colour == 0 ? 0.08 : alphas[colour % 3]);
-}
-
 enum ink stage_version_ink(const struct stage_version *version, sim_time at) {
     if (version->outdated <= at) {
         return INK_PURPLE;
@@ -44,7 +38,7 @@ void stage_draw_box(struct canvas *canvas, struct rect box, struct pen fill, boo
     const double corner = fmin(4, fmin(box.width, box.height) / 3);
     if (is_hollow) {
         canvas_rounded(canvas, (struct rect){box.x + 0.75, box.y + 0.75, box.width - 1.5, box.height - 1.5}, corner,
-                       pen_line(fill.ink, 1.2));
+                       pen_line(edge_ink_of(fill), 1.2));
     } else {
         canvas_rounded(canvas, box, corner, fill);
     }
@@ -134,17 +128,45 @@ struct rect stage_draw_heading(const struct stage_view *view, struct rect area, 
 
 /* ---- Names ---- */
 
+/* The first letters of the name's first word, and the start of each further one: "V2", "SP", "Ir". A zone
+ * keeps its letter: "ub2" for "us-east-1b 2". */
+static struct phrase abbreviate(const char *name, uint32_t letters) {
+    struct phrase text = {""};
+    size_t length = 0;
+    uint32_t left = letters + (strchr(name, ' ') == NULL);
+    bool is_kept = false;
+    for (const char *at = name; *at != '\0' && length + 1 < sizeof text.text; at++) {
+        if (*at == ' ' || *at == '(') {
+            left = 1;
+            continue;
+        }
+        if (((unsigned char)*at & 0xC0) != 0x80) { /* the other bytes of a letter go with its first */
+            const bool is_last_number = at[strspn(at, "0123456789")] == '\0';
+            is_kept = left > 0 || is_last_number || (at > name && isdigit((unsigned char)at[-1]));
+            left -= left > 0;
+        }
+        if (is_kept) {
+            text.text[length++] = *at;
+        }
+    }
+    return text;
+}
+
 struct phrase stage_short_name(const struct stage_view *view, node_id node) {
-    const char *typed = view->facts->nodes[node].name, *slash = strrchr(typed, '/');
-    const char *name = fact_node_name(view->facts, node), *space = strrchr(name, ' ');
-    const bool has_letters = isalpha((unsigned char)name[0]) && isalpha((unsigned char)name[1]);
-    if (strcmp(name, typed) == 0 || view->facts->system_count > 1 || !has_letters) {
-        return phrase_of("%s", slash != NULL ? slash + 1 : typed);
+    const struct stage_script *script = view->stage->script;
+    const char *name = fact_node_name(view->facts, node);
+    const bool is_of_place = strcmp(name, view->facts->nodes[node].name) != 0 && view->facts->system_count == 1;
+    for (uint32_t letters = 1; letters <= 3 && is_of_place; letters++) {
+        const struct phrase own = abbreviate(name, letters);
+        uint32_t alike = 0;
+        for (node_id id = script->first; id < script->first + script->node_count; id++) {
+            alike += strcmp(abbreviate(fact_node_name(view->facts, id), letters).text, own.text) == 0;
+        }
+        if (alike == 1) {
+            return own;
+        }
     }
-    if (space != NULL && isdigit((unsigned char)space[1])) {
-        return phrase_of("%c%s", name[0], space + 1);
-    }
-    return phrase_of("%.2s", name);
+    return phrase_of("%u", node - script->first + 1);
 }
 
 double stage_row_name_width(const struct stage_view *view, struct rect area) {
@@ -153,7 +175,7 @@ double stage_row_name_width(const struct stage_view *view, struct rect area) {
     for (node_id id = script->first; id < script->first + script->node_count; id++) {
         width = fmax(width, canvas_measure(view->canvas, TYPE_SMALL_STRONG, fact_node_name(view->facts, id)) + 10);
     }
-    return width <= area.width * 0.25 ? width : 24;
+    return width <= area.width * 0.25 ? width : 36;
 }
 
 void stage_draw_row_name(const struct stage_view *view, struct rect row, node_id node) {

@@ -6,6 +6,7 @@
 
 #include <inttypes.h>
 #include <math.h>
+#include <string.h>
 
 enum { MOST_MACHINES = 64, MOST_PARTS = 64 };
 
@@ -63,7 +64,7 @@ void stage_draw_merge(const struct stage_view *view, struct rect area) {
     }
     area = stage_draw_heading(view, area, phrase_of("The %s, at %.3f s", merge->text, fact_seconds(merge->at)).text,
                               false);
-    area = stage_draw_legend(canvas, area, 1, "orange: pushed in advance · green: fetched now");
+    area = stage_draw_legend(canvas, area, 1, "orange: pushed in advance · blue: fetched now");
     const double height = fmin(area.height / 2, 44), left = area.width * 0.42;
     const struct rect page = {area.x + left + 44, area.y + height - 20, area.width - left - 46, 32};
     draw_source(canvas, (struct rect){area.x, area.y, left, height - 2}, merge->title[0] != '\0', INK_ORANGE,
@@ -90,10 +91,11 @@ static void draw_machine(const struct stage_view *view, node_id id, struct point
     const struct moment_node *node = &view->moment->nodes[id];
     struct moment_look look = node->look;
     look.role = ROLE_NONE;
-    node_mark_draw(view->canvas, at, radius, &(struct node_mark){.look = look}, 1);
+    const char *slash = strrchr(view->facts->nodes[id].name, '/');
+    node_mark_draw(view->canvas, at, radius,
+                   &(struct node_mark){.look = look, .text = slash != NULL ? slash + 1 : NULL}, 1);
     if (look.is_up && !look.is_paused && node->waiting > 2) {
         canvas_circle(view->canvas, at.x, at.y, radius, pen_fill(INK_VERMILION, 0.35));
-        stage_draw_inside(view->canvas, at, 2 * radius, 2 * radius, phrase_of("%u", node->waiting).text);
     }
     canvas_target(view->canvas, &(struct canvas_target){.rect = {at.x - radius, at.y - radius, 2 * radius, 2 * radius},
                                                         .kind = TARGET_NODE,
@@ -114,7 +116,7 @@ void stage_draw_machines(const struct stage_view *view, struct rect area) {
     const uint32_t found = stage_find_groups(view->moment, nodes, facts->node_count, groups),
                    sides = found > 0 ? found : 1;
     area = stage_draw_heading(view, area, sides > 1 ? "Machines, on the sides of a partition" : "Machines", false);
-    area = stage_draw_legend(view->canvas, area, 1, "number: inputs that wait · cross: down");
+    area = stage_draw_legend(view->canvas, area, 1, "red: inputs wait · cross: down");
     const double names = fmin(area.width * 0.25, 70), width = (area.width - names) / sides;
     const double height = fmin(area.height / facts->system_count, 32);
     for (uint32_t system = 0; system < facts->system_count; system++) {

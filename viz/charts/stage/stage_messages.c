@@ -1,78 +1,74 @@
-/* Messages in flight on the ring. Those of clients and other systems come from just outside it. */
+/* Messages in flight. Those of other systems, and of clients without a card, come from just beside their node. */
+#include "sim/base/memory.h"
 #include "viz/charts/message_key.h"
 #include "viz/charts/node_mark.h"
 #include "viz/charts/stage/stage_internal.h"
 #include "viz/run/message_names.h"
 
 #include <math.h>
-#include <string.h>
+#include <stdlib.h>
 
 enum { MOST_DRAWN = 48, MOST_NAMED = 14, STUB = 46, BEFORE_WALL = 7 };
 
-/* The way of a message. A straight one begins and ends beside the nodes, and keeps to the right. */
 struct course {
     struct way way;
-    double reach; /* the share of it after which the message is lost; 1: it is not */
+    double start, end; /* the shares of the way at the edges of its nodes */
+    double reach;      /* the share at which the message is lost; 1: it is not */
 };
 
-static bool is_on_ring(const struct stage_view *view, node_id endpoint) {
-    const struct stage_script *script = view->stage->script;
-    return endpoint >= script->first && endpoint - script->first < script->node_count;
-}
-
-static struct point node_point(const struct stage_view *view, const struct stage_ring *ring, node_id node) {
-    return stage_ring_point(ring, ring->places[node - view->stage->script->first], 1);
-}
-
-/* To the side of the node, since its name is above or below it. */
-static struct point outside_point(const struct stage_ring *ring, struct point node) {
-    const double x = node.x + (node.x >= ring->centre.x - 1 ? 1 : -1) * (ring->radius + STUB);
-    return (struct point){fmin(fmax(x, ring->area.x + 4), ring->area.x + ring->area.width - 4), node.y};
-}
-
-static struct point course_point(const struct stage_ring *ring, const struct course *course, double share) {
-    return way_point(ring->walls->map, ring->area, &course->way, share);
-}
-
-static bool find_course(const struct stage_view *view, const struct stage_ring *ring,
-                        const struct message_transit *transit, struct course *course) {
-    const bool has_sender = is_on_ring(view, transit->from), has_receiver = is_on_ring(view, transit->to);
-    if (!has_sender && !has_receiver) {
-        return false;
+static struct wall_end end_of(const struct stage_cluster *it, node_id endpoint, node_id peer) {
+    const struct facts *facts = it->view->facts;
+    const uint32_t index = stage_index_of(it, endpoint), client = endpoint - facts->node_count;
+    if (index < it->count) {
+        return it->ends[index];
     }
-    const struct point known = node_point(view, ring, has_sender ? transit->from : transit->to);
-    const struct point from = has_sender ? known : outside_point(ring, known);
-    const struct point to = has_receiver ? node_point(view, ring, transit->to) : outside_point(ring, known);
-    const double length = hypot(to.x - from.x, to.y - from.y), margin = ring->radius * 1.3 + 2;
-    const double start = has_sender ? margin : 0, end = has_receiver ? margin : 0, aside = fmin(4, ring->radius / 4);
-    if (length <= start + end) {
-        return false;
+    if (client < facts->client_count && facts->client_regions != NULL && !it->map.is_ring) {
+        const uint32_t place = stage_place_of(it, facts->client_regions[client]);
+        if (place != MOST_PLACES) {
+            return (struct wall_end){.place = place, .at = map_user_point(&it->map, place), .is_user = true};
+        }
     }
-    *course = (struct course){.way = stage_way(ring, from, to), .reach = 1};
-    struct way *way = &course->way;
-    if (transit->fate == FATE_LOST_ON_THE_WAY) {
-        const double before_wall = (way->reach * length - start - BEFORE_WALL) / (length - start - end);
-        course->reach = way->reach < 1 ? fmin(fmax(before_wall, 0), 0.99) : 0.5;
+    struct wall_end beside = it->ends[stage_index_of(it, peer)];
+    beside.at.x += copysign(it->map.radius + STUB, beside.at.x + 1 - it->map.width / 2);
+    beside.at.x = fmin(fmax(beside.at.x, 4), it->map.width - 4);
+    beside.is_user = true;
+    return beside;
+}
+
+/* A message in flight when a partition begins is only lost later, but it does not pass the wall. */
+static struct course course_of_message(struct stage_cluster *it, const struct message_transit *transit) {
+    const struct wall_end from = end_of(it, transit->from, transit->to), to = end_of(it, transit->to, transit->from);
+    const double length = fmax(hypot(to.at.x - from.at.x, to.at.y - from.at.y), 1);
+    const double edge = fmin(node_mark_reach(it->map.radius) / length, 0.45);
+    struct course course = {walls_way(&it->walls, from, to), from.is_user ? 0 : edge, to.is_user ? 1 : 1 - edge, 1};
+    const bool is_lost = transit->fate == FATE_LOST_ON_THE_WAY;
+    if (course.way.reach < 1 && (is_lost || stage_is_cut(it->view, transit->from, transit->to))) {
+        course.reach = fmax(course.way.reach - BEFORE_WALL / length, 0);
+    } else if (is_lost) {
+        course.reach = 0.5;
     }
-    const double x = (to.x - from.x) / length, y = (to.y - from.y) / length;
-    way->from.at = (struct point){way->from.at.x + x * start - y * aside, way->from.at.y + y * start + x * aside};
-    way->to.at = (struct point){way->to.at.x - x * end - y * aside, way->to.at.y - y * end + x * aside};
-    return true;
+    return course;
 }
 
 static bool is_own(const struct stage_view *view, uint32_t index) {
     return view->is_own != NULL && view->is_own[index];
 }
 
-bool stage_shows_message(const struct stage_view *view, uint32_t index) {
-    return is_own(view, index) || !view->hides_routine || !message_is_routine(view->moment->transits[index].type);
+/* A violation has a message of its own, and the others would distract from it. */
+static bool is_shown(const struct stage_cluster *it, uint32_t index) {
+    const struct stage_view *view = it->view;
+    const struct message_transit *transit = &view->moment->transits[index];
+    const bool has_node = stage_index_of(it, transit->from) < it->count || stage_index_of(it, transit->to) < it->count;
+    if (!has_node || transit->from == transit->to || view->violation != NULL) {
+        return false;
+    }
+    return is_own(view, index) || !view->hides_routine || !message_is_routine(transit->type);
 }
 
-static uint32_t count_on_ring(const struct stage_view *view) {
+static uint32_t count_shown(const struct stage_cluster *it) {
     uint32_t count = 0;
-    for (uint32_t i = 0; i < view->moment->transit_count; i++) {
-        const struct message_transit *transit = &view->moment->transits[i];
-        count += (is_on_ring(view, transit->from) || is_on_ring(view, transit->to)) && stage_shows_message(view, i);
+    for (uint32_t i = 0; i < it->view->moment->transit_count; i++) {
+        count += is_shown(it, i);
     }
     return count;
 }
@@ -89,26 +85,19 @@ static struct pen line_pen(const struct stage_view *view, uint32_t index) {
     return is_own(view, index) ? pen_line(ink, 2.5) : (struct pen){.ink = ink, .width = 1, .alpha = 0.5};
 }
 
-void stage_draw_message_lines(const struct stage_view *view, const struct stage_ring *ring) {
-    const struct moment *moment = view->moment;
-    const uint32_t step = count_on_ring(view) / MOST_DRAWN + 1;
-    for (uint32_t i = 0; i < moment->transit_count; i++) {
-        struct course course;
-        const bool is_drawn = (i % step == 0 || is_own(view, i)) && stage_shows_message(view, i);
-        if (!is_drawn || !find_course(view, ring, &moment->transits[i], &course)) {
-            continue;
-        }
-        if (course.way.is_detour) {
-            way_draw(view->canvas, ring->walls->map, ring->area, &course.way, course.reach, line_pen(view, i));
-        } else {
-            const struct point start = course_point(ring, &course, 0), end = course_point(ring, &course, course.reach);
-            canvas_line(view->canvas, start.x, start.y, end.x, end.y, line_pen(view, i));
+void stage_draw_message_lines(struct stage_cluster *it) {
+    const struct stage_view *view = it->view;
+    const uint32_t step = count_shown(it) / MOST_DRAWN + 1;
+    for (uint32_t i = 0; i < view->moment->transit_count; i++) {
+        if ((i % step == 0 || is_own(view, i)) && is_shown(it, i)) {
+            const struct course course = course_of_message(it, &view->moment->transits[i]);
+            way_draw(view->canvas, &it->map, it->area, &course.way, course.reach, line_pen(view, i));
         }
     }
 }
 
 /* Its name, on a rounded label that points where it goes. False: there is no room. */
-static bool draw_name(const struct stage_view *view, const struct stage_ring *ring, struct point heading,
+static bool draw_name(const struct stage_view *view, const struct stage_cluster *it, struct point heading,
                       const char *type, struct rect *box) {
     const struct message_look look = message_look_of(view->facts, type);
     const struct point at = {box->x + box->width / 2, box->y + box->height / 2};
@@ -116,12 +105,12 @@ static bool draw_name(const struct stage_view *view, const struct stage_ring *ri
     const char *name = words.text;
     const double width = canvas_measure(view->canvas, TYPE_AXIS, name) + 22;
     const struct rect pill = {at.x - width / 2, at.y - 9, width, 18};
-    if (!rect_contains(ring->area, pill) || !stage_is_free(view->canvas, pill)) {
+    if (!rect_contains(it->area, pill) || !stage_is_free(view->canvas, pill)) {
         return false;
     }
-    for (uint32_t i = 0; i < ring->count; i++) {
-        const struct point node = stage_ring_point(ring, i, 1);
-        const double radius = ring->radius;
+    for (uint32_t i = 0; i < it->count; i++) {
+        const struct point node = map_on_canvas(it->area, it->ends[i].at);
+        const double radius = it->map.radius;
         if (rect_overlaps(pill, (struct rect){node.x - radius, node.y - radius, 2 * radius, 2 * radius})) {
             return false;
         }
@@ -140,25 +129,26 @@ static bool draw_name(const struct stage_view *view, const struct stage_ring *ri
     return true;
 }
 
-static void draw_message(const struct stage_view *view, const struct stage_ring *ring, uint32_t index, bool is_named) {
+/* Returns false if it is a dot without a name. */
+static bool draw_message(struct stage_cluster *it, uint32_t index, bool is_named) {
+    const struct stage_view *view = it->view;
     const struct message_transit *transit = &view->moment->transits[index];
-    struct course course;
-    if (!stage_shows_message(view, index) || !find_course(view, ring, transit, &course)) {
-        return;
-    }
+    const struct course course = course_of_message(it, transit);
     const double passed = (double)(view->moment->at - transit->sent) / fmax((double)(transit->ends - transit->sent), 1);
-    const double share = fmin(fmax(passed, 0), course.reach);
-    const struct point at = course_point(ring, &course, share), ahead = course_point(ring, &course, share + 0.01);
+    const double share = fmin(course.start + (course.end - course.start) * fmin(fmax(passed, 0), 1), course.reach);
+    const struct point at = way_point(&it->map, it->area, &course.way, share);
+    const struct point ahead = way_point(&it->map, it->area, &course.way, share + 0.01);
     struct rect box = {at.x - 8, at.y - 8, 16, 16};
-    if (course.reach < 1 && passed >= course.reach) {
+    if (course.reach < 1 && share >= course.reach) {
         cross_draw(view->canvas, at, 5, is_dimmed(view, index) ? pen_line(INK_LINE, 1) : pen_line(INK_VERMILION, 2));
-        return;
+        return true;
     }
-    if (!is_named || !draw_name(view, ring, (struct point){ahead.x - at.x, ahead.y - at.y}, transit->type, &box)) {
+    is_named = is_named && draw_name(view, it, (struct point){ahead.x - at.x, ahead.y - at.y}, transit->type, &box);
+    if (!is_named) {
         if (!stage_is_free(view->canvas, (struct rect){at.x - 3, at.y - 3, 6, 6})) {
-            return; /* it passes behind a text */
+            return true; /* it passes behind a text */
         }
-        const double radius = fmin(fmax(ring->radius / 4, 2.5), 5);
+        const double radius = fmin(fmax(it->map.radius / 4, 2.5), 5);
         if (is_dimmed(view, index)) {
             canvas_circle(view->canvas, at.x, at.y, radius * 0.6, pen_fill(INK_FAINT, 0.25));
         } else {
@@ -169,19 +159,32 @@ static void draw_message(const struct stage_view *view, const struct stage_ring 
     canvas_target(view->canvas,
                   &(struct canvas_target){
                       .rect = box, .kind = TARGET_MESSAGE, .node = transit->to, .at = transit->ends, .until = index});
+    return is_named;
 }
 
-void stage_draw_messages(const struct stage_view *view, const struct stage_ring *ring) {
-    const uint32_t count = count_on_ring(view), step = count / MOST_DRAWN + 1;
-    const bool has_names = view->is_own == NULL && count <= MOST_NAMED && ring->radius >= 12;
-    for (uint32_t i = 0; i < view->moment->transit_count; i += step) {
-        if (!is_own(view, i)) {
-            draw_message(view, ring, i, has_names);
+void stage_draw_messages(struct stage_cluster *it, struct rect *foot) {
+    const struct stage_view *view = it->view;
+    const uint32_t step = count_shown(it) / MOST_DRAWN + 1;
+    const bool has_names = view->is_own == NULL && count_shown(it) <= MOST_NAMED;
+    struct message_transit *shown = memory_new(view->moment->transit_count, sizeof *shown);
+    uint32_t count = 0;
+    bool needs_key = false;
+    for (int turn = 0; turn < 2; turn++) { /* the user's own are on top */
+        for (uint32_t i = 0; i < view->moment->transit_count; i++) {
+            if (is_own(view, i) != (turn == 1) || !is_shown(it, i)) {
+                continue;
+            }
+            shown[count++] = view->moment->transits[i];
+            if (turn == 1 || i % step == 0) {
+                needs_key |= !draw_message(it, i, (has_names || turn == 1) && it->map.radius >= 12);
+            }
         }
     }
-    for (uint32_t i = 0; i < view->moment->transit_count; i++) { /* on top of the others */
-        if (is_own(view, i)) {
-            draw_message(view, ring, i, ring->radius >= 12);
-        }
+    struct message_key key = message_key_of(view->facts, shown, count);
+    const double width = needs_key ? message_key_fit(view->canvas, &key, foot->width) : 0;
+    if (needs_key && key.type_count > 0) {
+        message_key_draw(view->canvas, &key, foot->x + foot->width - width, foot->y + foot->height - 7);
+        foot->width -= width + 16;
     }
+    free(shown);
 }

@@ -6,7 +6,7 @@
 
 #include <math.h>
 
-enum { MOST_PAGES = 20, MOST_LOOKED_AT = 4096, NAME_WIDTH = 48, NOTE_WIDTH = 52, ROW_HEIGHT = 28 };
+enum { MOST_PAGES = 20, MOST_LOOKED_AT = 4096, NAME_WIDTH = 72, NOTE_WIDTH = 52, ROW_HEIGHT = 28 };
 
 struct latest_pages {
     const struct judged_page *pages[MOST_PAGES]; /* the newest first; NULL: the load has failed */

@@ -6,7 +6,7 @@
 #include <math.h>
 #include <string.h>
 
-enum { LEAST_ROW = 22, TALLEST_ROW = 44, HEAD = 28, NUMBER_WIDTH = 56, STEP_GAP = 18, LEAST_STEP = 88 };
+enum { LEAST_ROW = 22, TALLEST_ROW = 30, HEAD = 40, NUMBER_WIDTH = 56, STEP_GAP = 18, LEAST_STEP = 88 };
 
 struct list {
     const struct stage_view *view;
@@ -34,10 +34,14 @@ static void draw_head(const struct list *list, const struct stage_rounds *rounds
                                              phrase_of("%s: needs %" PRIu64, rounds->steps[step], needed).text)) {
             stage_draw_label(view->canvas, room, label, rounds->steps[step]);
         }
-        for (uint32_t i = 0; i < script->node_count && list->dot >= 13; i++) {
+        for (uint32_t i = 0; i < script->node_count; i++) { /* names that would touch take turns in two lines */
+            const struct phrase name = stage_short_name(view, script->first + i);
             label = (struct stage_label){
-                {x + (i + 0.5) * list->dot, list->area.y + 19}, ANCHOR_MIDDLE, TYPE_AXIS, INK_FAINT, false};
-            stage_draw_label(view->canvas, room, label, stage_short_name(view, script->first + i).text);
+                {x + (i + 0.5) * list->dot, list->area.y + HEAD - 9}, ANCHOR_MIDDLE, TYPE_AXIS, INK_FAINT, false};
+            if (!stage_draw_label(view->canvas, list->area, label, name.text)) {
+                label.at.y -= 13;
+                stage_draw_label(view->canvas, list->area, label, name.text);
+            }
         }
     }
 }
@@ -69,7 +73,7 @@ static uint64_t on_their_way(const struct stage_view *view, const struct stage_r
 /* The member whose yes the owner should not have counted, in its latest round. */
 static uint64_t wrongly_counted(const struct stage_view *view, const struct stage_round *round) {
     const struct counterexample *it = view->violation;
-    if (it == NULL || it->culprit == it->node || it->node != round->last->owner ||
+    if (it == NULL || it->culprit == it->node || it->culprit == NODE_NONE || it->node != round->last->owner ||
         round->last->index < view->moment->nodes[it->node].term) {
         return 0;
     }
@@ -79,7 +83,7 @@ static uint64_t wrongly_counted(const struct stage_view *view, const struct stag
 static void draw_step(const struct list *list, const struct stage_step *step, uint64_t travelling, uint64_t wrong,
                       struct point at) {
     struct canvas *canvas = list->view->canvas;
-    const double radius = list->dot * 0.34;
+    const double radius = fmin(list->dot * 0.34, 7.5);
     for (uint32_t i = 0; i < list->view->stage->script->node_count && step->needed > 0; i++) {
         const double x = at.x + (i + 0.5) * list->dot;
         if ((wrong >> i & 1) != 0) {
@@ -103,8 +107,8 @@ static void draw_round(const struct list *list, const struct stage_rounds *round
     const struct stage_round *round = &rounds->rounds[number];
     const double y = row.y + row.height / 2;
     canvas_rounded(view->canvas, row, 4, pen_fill(INK_AREA, 1));
-    stage_draw_box(view->canvas, (struct rect){row.x, row.y, NUMBER_WIDTH, row.height},
-                   stage_shade(round->last->colour), false, "");
+    stage_draw_box(view->canvas, (struct rect){row.x, row.y, NUMBER_WIDTH, row.height}, term_tint(round->last->colour),
+                   false, "");
     const struct rect number_room = {row.x, row.y, NUMBER_WIDTH, row.height};
     const struct stage_label number_label = {
         {row.x + NUMBER_WIDTH / 2.0, y}, ANCHOR_MIDDLE, TYPE_AXIS, INK_TEXT, false};
@@ -149,7 +153,7 @@ static void draw_round(const struct list *list, const struct stage_rounds *round
     stage_draw_label(view->canvas, row, label, phrase_of("%.3f s", fact_seconds(round->last->at)).text);
 }
 
-void stage_draw_rounds(const struct stage_view *view, struct rect area) {
+double stage_draw_rounds(const struct stage_view *view, struct rect area) {
     const struct stage *stage = view->stage;
     const uint32_t nodes = stage->script->node_count;
     const double room = area.height - STAGE_HEADING - HEAD;
@@ -157,23 +161,34 @@ void stage_draw_rounds(const struct stage_view *view, struct rect area) {
     const double rows = room - (has_legend ? STAGE_LINE + 4 : 0);
     const struct stage_rounds rounds = stage_rounds_of(stage, (uint32_t)fmax(rows / LEAST_ROW, 0));
     if (rounds.count == 0) {
-        return;
+        return 0;
     }
     const struct stage_item *last = rounds.rounds[rounds.count - 1].last;
     const struct phrase title =
         last->has_key ? phrase_of("%s for key %" PRIu64, last->title, stage->key) : phrase_of("%s", last->title);
     struct list list = {.view = view, .area = stage_draw_heading(view, area, title.text, last->has_key)};
+    const double height = fmin(rows / rounds.count, TALLEST_ROW);
+    const uint32_t known = stage_rounds_of(stage, STAGE_MOST_ROUNDS).count;
+    list.area.height = HEAD + rounds.count * height + (has_legend ? STAGE_LINE + 4 : 0);
     if (has_legend) {
         stage_draw_legend(view->canvas, list.area, 1, last->legend);
     }
-    list.steps_left = area.x + NUMBER_WIDTH + (area.width >= 440 ? stage_row_name_width(view, area) + 30 : 42);
-    const double each = (area.x + area.width - list.steps_left) * 0.62 / rounds.step_count;
-    list.dot = fmin((each - STEP_GAP / 2.0) / nodes, 20);
+    if (known > rounds.count) {
+        stage_draw_label(
+            view->canvas, area,
+            (struct stage_label){{area.x, list.area.y + HEAD - 9}, ANCHOR_START, TYPE_AXIS, INK_FAINT, false},
+            phrase_of("%u%s earlier", known - rounds.count, known == STAGE_MOST_ROUNDS ? " or more" : "").text);
+    }
+    list.steps_left =
+        area.x + NUMBER_WIDTH + (area.width >= 300 + 40 * nodes ? stage_row_name_width(view, area) + 30 : 56);
+    const double each = (area.x + area.width - list.steps_left) * (nodes > 5 ? 0.84 : 0.62) / rounds.step_count;
+    list.dot = fmin((each - STEP_GAP / 2.0) / nodes, 26);
     list.step_width = fmin(fmax(list.dot * nodes, LEAST_STEP) + STEP_GAP, each);
     draw_head(&list, &rounds);
-    const double height = fmin(fmax(rows / STAGE_MOST_ROUNDS, LEAST_ROW), TALLEST_ROW);
+
     for (uint32_t i = 0; i < rounds.count; i++) {
-        const double gap = height > 30 ? 6 : 3;
-        draw_round(&list, &rounds, i, (struct rect){area.x, list.area.y + HEAD + i * height, area.width, height - gap});
+
+        draw_round(&list, &rounds, i, (struct rect){area.x, list.area.y + HEAD + i * height, area.width, height - 3});
     }
+    return STAGE_HEADING + list.area.height;
 }

@@ -91,7 +91,7 @@ static void draw_workers(const struct flow *flow) {
             canvas_line(view->canvas, at.x, at.y, readers.x - 4, y, pen);
             canvas_circle(view->canvas, readers.x - 4, y, 4, pen_fill(flow->ink, 1));
         }
-        stage_draw_node(view, script->first + i, at, radius, true);
+        stage_draw_node(view, script->first + i, at, radius);
         if (step >= 2 * radius + 18) {
             const struct fact_node *node = &view->facts->nodes[script->first + i];
             struct phrase name = phrase_of("%s", fact_node_name(view->facts, script->first + i));
@@ -99,6 +99,10 @@ static void draw_workers(const struct flow *flow) {
                 name = phrase_of("%s, %s", node->name, view->facts->regions[node->region]);
             }
             name_below(flow, (struct point){at.x, at.y + radius + 10}, 0, INK_TEXT, name.text);
+        } else {
+            stage_draw_label(view->canvas, flow->area,
+                             (struct stage_label){{at.x + radius + 6, at.y}, ANCHOR_START, TYPE_AXIS, INK_TEXT, true},
+                             fact_node_name(view->facts, script->first + i));
         }
     }
 }
@@ -108,7 +112,8 @@ static void draw_bypass(const struct flow *flow) {
     const double top = flow->readers.y + 8;
     const struct point way[] = {flow->author, {flow->author.x, top}, {flow->readers.x - 6, top}};
     canvas_path(flow->view->canvas, way, 3, false, (struct pen){.ink = flow->ink, .width = 2, .alpha = 1, .dash = 5});
-    stage_draw_label(flow->view->canvas, flow->area,
+    const struct rect room = {flow->area.x, flow->area.y, flow->workers_x - 18 - flow->area.x, flow->area.height};
+    stage_draw_label(flow->view->canvas, room,
                      (struct stage_label){{flow->author.x + 8, top + 12}, ANCHOR_START, TYPE_AXIS, flow->ink, true},
                      "fetched by its readers");
 }
@@ -228,10 +233,10 @@ void stage_draw_spread(const struct stage_view *view, struct rect area) {
     }
     flow.area = area = stage_draw_heading(
         view, area, last != NULL ? phrase_of("One %s on its way", last->title).text : "", last != NULL);
-    flow.readers = (struct rect){area.x + area.width * 0.56, area.y, area.width * 0.44, fmax(area.height - 20, 10)};
+    flow.readers = (struct rect){area.x + area.width * 0.64, area.y, area.width * 0.36, fmax(area.height - 20, 10)};
     flow.author = (struct point){area.x + area.width * 0.05, area.y + flow.readers.height / 2};
     flow.queue = (struct rect){area.x + area.width * 0.15, flow.author.y - 19, area.width * 0.18, 38};
-    flow.workers_x = area.x + area.width * 0.44;
+    flow.workers_x = area.x + area.width * 0.42;
     if (is_fetched(last)) {
         draw_bypass(&flow);
     }

@@ -27,6 +27,7 @@ struct chart_of_key {
     uint32_t knot_count;
     struct row rows[MOST_ROWS];
     uint32_t row_count;
+    uint64_t left_out; /* a bit for each row without room */
     double row_height;
 };
 
@@ -159,6 +160,8 @@ static void add_row(struct chart_of_key *chart, struct row row) {
     }
     if (chart->row_count < MOST_ROWS) {
         chart->rows[chart->row_count++] = row;
+    } else {
+        chart->left_out |= UINT64_C(1) << (2 * (row.node - chart->view->stage->script->first) + row.is_hint);
     }
 }
 
@@ -463,6 +466,11 @@ void stage_draw_versions(const struct stage_view *view, struct rect area) {
     chart.row_height = fmin(fmax((area.height - HEAD - FOOT) / fmax(chart.row_count, 1), 5), TALLEST_ROW);
     chart.plot.height = chart.row_height * chart.row_count;
     draw_faults(&chart);
+    if (chart.left_out != 0) {
+        const struct point below = {area.x, chart.plot.y + chart.plot.height + 9};
+        stage_draw_label(view->canvas, area, (struct stage_label){below, ANCHOR_START, TYPE_AXIS, INK_FAINT, false},
+                         phrase_of("%d more", __builtin_popcountll(chart.left_out)).text);
+    }
     for (uint32_t row = 0; row < chart.row_count; row++) {
         draw_row(&chart, row);
     }

@@ -6,8 +6,7 @@
 #include <math.h>
 #include <string.h>
 
-enum { SIDE_BY_SIDE_FROM = 640, WIDE_FROM = 1000, LEAST_PART = 110, GAP = 28, ROUNDS_HEIGHT = 150 };
-enum { LEAST_STATE = 480 /* the width that a map leaves beside it */ };
+enum { SIDE_BY_SIDE_FROM = 640, LEAST_PART = 110, GAP = 28, ROUNDS_HEIGHT = 150 };
 
 /* Draws the text in at most `lines` lines. If it needs more, its last sentences are left out. */
 static void draw_fitting(struct canvas *canvas, struct rect area, uint32_t lines, enum type_style style, enum ink ink,
@@ -31,8 +30,8 @@ static double draw_sentence(const struct stage_view *view, struct rect area) {
             return 0;
         }
         area.y += 6;
-        draw_fitting(canvas, area, 1, area.width >= WIDE_FROM ? TYPE_BODY : TYPE_AXIS, INK_TEXT, sentence.note);
-        return 24;
+        draw_fitting(canvas, area, 2, TYPE_BODY, INK_TEXT, sentence.note);
+        return 36;
     }
     if (area.width < SIDE_BY_SIDE_FROM) {
         const uint32_t lines = canvas_paragraph_lines(canvas, area.width, TYPE_STRONG, sentence.text) > 1 ? 2 : 1;
@@ -46,8 +45,8 @@ static double draw_sentence(const struct stage_view *view, struct rect area) {
     area.y += 11;
     draw_fitting(canvas, area, 1, is_short ? TYPE_TITLE : TYPE_STRONG, INK_TEXT, sentence.text);
     area.y += 23;
-    draw_fitting(canvas, area, 1, area.width >= WIDE_FROM ? TYPE_BODY : TYPE_AXIS, INK_FAINT, sentence.note);
-    return 54;
+    draw_fitting(canvas, area, 2, TYPE_BODY, INK_FAINT, sentence.note);
+    return 58;
 }
 
 /* Cuts `area` in two: side by side if it is wide, or else one above the other. Returns the first part. */
@@ -76,20 +75,21 @@ static bool has_tallies(const struct stage *stage) {
     return stage_find(stage, STAGE_TALLY, NODE_NONE) != NULL;
 }
 
-static void draw_state(const struct stage_view *view, struct rect area, bool has_cells, bool has_rounds) {
+/* Returns the height that it takes. Rounds only get what the rows of cells can spare. */
+static double draw_state(const struct stage_view *view, struct rect area, bool has_cells, bool has_rounds) {
+    enum { AROUND_ROWS = 76, LEAST_ROW = 17, TALLEST_VERSIONS = 440 };
+    const double top = area.y;
     if (view->stage->script->has_versions) {
+        area.height = fmin(area.height, TALLEST_VERSIONS);
         stage_draw_versions(view, area);
-        return;
+        return area.height;
     }
     if (has_cells) {
-        const bool shares = has_rounds && area.height >= 2 * LEAST_PART + 30;
-        const double least_rounds = fmin(ROUNDS_HEIGHT, area.height * 0.38);
-        const double height = fmin(stage_cells_height(view), area.height - (shares ? least_rounds : 0));
-        stage_draw_cells(view, split(&area, false, height / area.height));
+        const double spare = area.height - AROUND_ROWS - LEAST_ROW * view->stage->script->node_count;
+        const double rounds = has_rounds && spare >= LEAST_PART ? fmax(fmin(ROUNDS_HEIGHT, spare / 2), LEAST_PART) : 0;
+        stage_draw_cells(view, split(&area, false, fmin(stage_cells_height(view), area.height - rounds) / area.height));
     }
-    if (has_rounds) {
-        stage_draw_rounds(view, area);
-    }
+    return area.y - top + (has_rounds ? stage_draw_rounds(view, area) : 0);
 }
 
 bool stage_draw_state(const struct stage_view *view, struct rect area) {
@@ -98,60 +98,64 @@ bool stage_draw_state(const struct stage_view *view, struct rect area) {
     return has_cells || view->stage->script->has_versions;
 }
 
-static void draw_spread_stage(const struct stage_view *view, struct rect area) {
-    enum { THREE_PARTS_FROM = 960 };
-    const bool is_wide = area.width >= SIDE_BY_SIDE_FROM;
-    if (area.height < 2 * LEAST_PART + 60) {
-        stage_draw_spread(view, area);
-        return;
-    }
-    stage_draw_spread(view, split(&area, false, fmax(0.62, 1 - 170 / area.height)));
+static double draw_feed_details(const struct stage_view *view, struct rect area) {
+    enum { TALLEST_PART = 150 };
+    const bool is_wide = area.width > 4 * area.height;
+    const double parts =
+        fmin(floor(is_wide ? area.width / 320 : area.height / LEAST_PART), view->facts->pages != NULL ? 3 : 2);
     const bool has_regions = view->facts->pages != NULL && page_lanes_of(view->facts).count > 1;
-    if (view->facts->pages != NULL && area.width >= THREE_PARTS_FROM) {
-        stage_draw_merge(view, split(&area, true, 0.42));
-        stage_draw_pages(view, split(&area, true, 0.5));
-        stage_draw_machines(view, area);
-    } else if (is_wide) {
-        (has_regions ? stage_draw_pages : stage_draw_merge)(view, split(&area, true, 0.64));
-        stage_draw_machines(view, area);
-    } else if (has_regions) {
-        stage_draw_pages(view, area);
-    } else {
-        stage_draw_merge(view, area);
+    const double height = area.height = fmin(area.height, fmax(parts, 1) * TALLEST_PART);
+    if (parts == 3) {
+        stage_draw_merge(view, split(&area, is_wide, is_wide ? 0.42 : 0.31));
     }
+    (has_regions || parts == 3 ? stage_draw_pages : stage_draw_merge)(view,
+                                                                      split(&area, is_wide, parts > 1 ? 0.52 : 1));
+    if (parts > 1) {
+        stage_draw_machines(view, area);
+    }
+    return height;
+}
+
+double stage_draw_details(const struct stage_view *view, struct rect area) {
+    if (view->stage->script->has_spreads) {
+        return draw_feed_details(view, area);
+    }
+    return draw_state(view, area, stage_find(view->stage, STAGE_CELL, NODE_NONE) != NULL, has_tallies(view->stage));
 }
 
 static void draw_nodes(const struct stage_view *view, struct rect area) {
-    stage_draw_ring(view, area);
+    if (area.height < LEAST_PART / 2.0) {
+        return;
+    }
+    if (view->stage->script->has_spreads) {
+        stage_draw_spread(view, area);
+    } else {
+        stage_draw_cluster(view, view->stage->script->system, area);
+    }
     if (view->violation != NULL) {
         violation_draw_marks(view->canvas, area, view->violation);
     }
 }
 
+static struct rect below_sentence(const struct stage_view *view, struct rect area) {
+    const double head = draw_sentence(view, area);
+    return (struct rect){area.x, area.y + head, area.width, area.height - head};
+}
+
+void stage_draw_main(const struct stage_view *view, struct rect area) {
+    draw_nodes(view, below_sentence(view, area));
+}
+
 void stage_draw(const struct stage_view *view, struct rect area) {
     const struct stage *stage = view->stage;
-    const double head = draw_sentence(view, area);
-    area.y += head;
-    area.height -= head;
-    if (area.height < LEAST_PART / 2.0) {
-        return;
-    }
-    if (stage->script->has_spreads) {
-        draw_spread_stage(view, area);
-        if (view->violation != NULL) {
-            violation_draw_marks(view->canvas, area, view->violation);
-        }
-        return;
-    }
-    const bool has_cells = stage_find(stage, STAGE_CELL, NODE_NONE) != NULL, has_rounds = has_tallies(stage);
-    const bool is_wide = area.width >= SIDE_BY_SIDE_FROM;
-    const bool has_state = has_cells || has_rounds || stage->script->has_versions;
-    if (!has_state || area.height < (is_wide ? LEAST_PART : 2 * LEAST_PART)) {
+    const bool is_feed = stage->script->has_spreads, is_wide = area.width >= SIDE_BY_SIDE_FROM && !is_feed;
+    const bool has_details = is_feed || stage->script->has_versions || has_tallies(stage) ||
+                             stage_find(stage, STAGE_CELL, NODE_NONE) != NULL;
+    area = below_sentence(view, area);
+    if (!has_details || area.height < (is_wide ? LEAST_PART : 2 * LEAST_PART + 60)) {
         draw_nodes(view, area);
         return;
     }
-    const bool has_map = view->facts->nodes[stage->script->first].region != CONFIG_NO_REGION;
-    const double beside = has_map ? fmax(1 - LEAST_STATE / area.width, 0.44) : 0.44;
-    draw_nodes(view, split(&area, is_wide, is_wide ? beside : 0.5));
-    draw_state(view, area, has_cells, has_rounds);
+    draw_nodes(view, split(&area, is_wide, is_feed ? fmax(0.62, 1 - 170 / area.height) : 0.52));
+    stage_draw_details(view, area);
 }

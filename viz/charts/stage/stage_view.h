@@ -1,4 +1,4 @@
-/* The stage: a sentence, the nodes on a ring, and beside them the protocol's own state. It knows marks, but no
+/* The stage: a sentence, the cluster, and beside it the protocol's own state. It knows marks, but no
  * protocol. */
 #ifndef VIZ_CHARTS_STAGE_STAGE_VIEW_H
 #define VIZ_CHARTS_STAGE_STAGE_VIEW_H
@@ -19,6 +19,12 @@ struct stage_view {
 };
 
 void stage_draw(const struct stage_view *view, struct rect area);
+/* Its two columns, for a window. The second returns the height that it takes. */
+void stage_draw_main(const struct stage_view *view, struct rect area);
+double stage_draw_details(const struct stage_view *view, struct rect area);
+/* Only the cluster. `system` may be CLUSTER_VIEW_ALL, and the view's stage may be NULL. Then it returns false, and
+ * draws nothing, if the area is too small. */
+bool stage_draw_cluster(const struct stage_view *view, uint32_t system, struct rect area);
 /* Only the logs, slots or replicas. False: the stage has none. */
 bool stage_draw_state(const struct stage_view *view, struct rect area);
 

@@ -1,8 +1,7 @@
-/* A partition on the ring: a closed wall around each group but the largest. Cut links that form no groups are marked
+/* A partition: a closed wall around each group but one. Cut links that form no groups are marked
  * one by one. */
 #include "viz/charts/stage/stage_internal.h"
 
-#include <assert.h>
 #include <math.h>
 #include <stdlib.h>
 
@@ -14,6 +13,37 @@ static bool is_cut(const struct moment *moment, node_id from, node_id to) {
 
 static bool is_apart(const struct moment *moment, node_id a, node_id b) {
     return is_cut(moment, a, b) || is_cut(moment, b, a);
+}
+
+static bool is_active(const struct stage_view *view, const struct fact_fault *fault) {
+    const sim_time now = view->moment->at;
+    return fault->from <= now && (now < fault->until || fault->until == view->facts->duration);
+}
+
+static bool is_named_by_partition(const struct stage_view *view, node_id node) {
+    for (uint32_t i = 0; i < view->facts->fault_count; i++) {
+        const struct fact_fault *it = &view->facts->faults[i];
+        if (it->cuts != NULL && is_active(view, it) && (it->hit >> node & 1) != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool stage_is_cut(const struct stage_view *view, node_id from, node_id to) {
+    const struct facts *facts = view->facts;
+    const node_id node = from < to ? from : to, other = from < to ? to : from;
+    if (other < facts->node_count) {
+        return is_cut(view->moment, from, to);
+    }
+    for (uint32_t i = 0; i < facts->fault_count && other - facts->node_count < facts->client_count; i++) {
+        const struct fact_fault *it = &facts->faults[i];
+        if (it->client_cuts != NULL && is_active(view, it) &&
+            (it->client_cuts[other - facts->node_count] >> node & 1) != 0) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* ---- Groups ---- */
@@ -55,104 +85,109 @@ uint32_t stage_find_groups(const struct moment *moment, const node_id *nodes, ui
 /* ---- The shape of the wall ---- */
 
 struct plan {
-    const struct stage_ring *ring;
-    uint32_t groups[STAGE_MOST_NODES]; /* by place */
+    struct stage_cluster *cluster;
+    uint32_t groups[WALL_MOST_ENDS], end_count; /* by end */
+    uint32_t outer;       /* the group without a wall: it has most nodes that no partition names */
+    uint32_t group_count; /* the group `group_count` has the users that reach no node */
 };
 
-static struct point on_map(const struct stage_ring *ring, struct point at) {
-    return (struct point){at.x - ring->area.x, at.y - ring->area.y};
+/* Users that reach all nodes are outside all walls. */
+static void add_user(struct plan *plan, uint32_t place) {
+    struct stage_cluster *it = plan->cluster;
+    uint32_t group = plan->group_count;
+    for (uint32_t i = 0; i < it->count && group != plan->outer; i++) {
+        if (!stage_is_cut(it->view, it->view->facts->node_count + it->first_clients[place], it->nodes[i])) {
+            group = plan->groups[i];
+        }
+    }
+    it->ends[plan->end_count] =
+        (struct wall_end){.place = place, .at = map_user_point(&it->map, place), .is_user = true};
+    plan->groups[plan->end_count++] = group;
 }
 
-/* A run is a sequence of neighbours in one group. Returns the length of the run that begins at `place`, or 0. */
-static uint32_t run_at(const struct plan *plan, uint32_t place) {
-    const uint32_t count = plan->ring->count, group = plan->groups[place];
-    uint32_t length = 0;
-    if (plan->groups[(place + count - 1) % count] == group) {
-        return 0;
-    }
-    while (plan->groups[(place + length) % count] == group) {
-        length++;
-    }
-    return length;
+/* Whether this node and the next one are neighbours on a ring, and both behind the wall. */
+static bool joins_next(const struct stage_cluster *it, uint32_t index) {
+    return it->map.is_ring && it->ends[index % it->count].is_behind && it->ends[(index + 1) % it->count].is_behind;
 }
 
-static uint32_t count_members(const struct plan *plan, uint32_t group) {
-    uint32_t members = 0;
-    for (uint32_t place = 0; place < plan->ring->count; place++) {
-        members += plan->groups[place] == group;
-    }
-    return members;
-}
-
-/* Around the nodes of a run and their names. */
-static struct enclosure enclose_run(const struct stage_ring *ring, uint32_t first, uint32_t length) {
-    enum { SIDES = 12, CORNERS = 4, BESIDE_NODE = 10, BESIDE_NAME = 7 };
-    const double rounding = fmin(16, ring->radius), inset = rounding - BESIDE_NAME;
-    const double reach = ring->walls->map->radius + BESIDE_NODE - rounding;
-    struct point points[STAGE_MOST_NODES * (SIDES + CORNERS)];
+/* Around a node and the neighbours that join it, with their names. */
+static struct enclosure enclose_run(const struct stage_cluster *it, uint32_t index) {
+    const double rounding = fmin(16, it->map.radius), inset = rounding - (it->map.is_ring ? 5 : -1);
+    struct point points[4 * MAP_MOST_NODES];
     uint32_t count = 0;
-    for (uint32_t place = first; place < first + length; place++) {
-        const struct point at = on_map(ring, stage_ring_point(ring, place, 1));
-        const struct rect name = ring->names[place % ring->count];
-        for (int i = 0; i < SIDES; i++) {
-            const double angle = 2 * M_PI * i / SIDES;
-            points[count++] = (struct point){at.x + reach * cos(angle), at.y + reach * sin(angle)};
+    do {
+        const struct wall_end *end = &it->ends[index % it->count];
+        const struct rect cell = map_node_cell(&it->map, end->place, end->at);
+        for (int i = 0; i < 4; i++) {
+            points[count++] = (struct point){cell.x + (i < 2 ? inset : cell.width - inset),
+                                             cell.y + (i % 2 == 0 ? inset : cell.height - inset + 2)};
         }
-        for (int i = 0; i < CORNERS && name.width > 0; i++) {
-            const struct point corner = {i < 2 ? name.x + inset : name.x + name.width - inset,
-                                         i % 2 == 0 ? name.y + inset : name.y + name.height - inset};
-            points[count++] = on_map(ring, corner);
-        }
-    }
+    } while (joins_next(it, index++));
     return enclosure_around(points, count, rounding);
 }
 
 static void enclose_group(const struct plan *plan, uint32_t group) {
-    const struct stage_ring *ring = plan->ring;
-    struct wall_end ends[STAGE_MOST_NODES];
-    struct enclosure runs[STAGE_MOST_NODES];
-    uint32_t run_count = 0;
-    for (uint32_t place = 0; place < ring->count; place++) {
-        ends[place] = (struct wall_end){.at = on_map(ring, stage_ring_point(ring, place, 1)),
-                                        .is_behind = plan->groups[place] == group};
-        if (ends[place].is_behind && run_at(plan, place) > 0) {
-            runs[run_count++] = enclose_run(ring, place, run_at(plan, place));
+    struct stage_cluster *it = plan->cluster;
+    struct enclosure runs[MAP_MOST_NODES];
+    uint32_t run_count = 0, outside = 0;
+    for (uint32_t i = 0; i < plan->end_count; i++) {
+        it->ends[i].is_behind = plan->groups[i] == group;
+        outside |= (uint32_t)!it->ends[i].is_behind << it->ends[i].place;
+    }
+    for (uint32_t i = 0; i < it->count; i++) {
+        if (it->ends[i].is_behind && (outside >> it->ends[i].place & 1) != 0 && !joins_next(it, i + it->count - 1)) {
+            runs[run_count++] = enclose_run(it, i);
         }
     }
-    assert(run_count > 0);
-    walls_add_around(ring->walls, ends, ring->count, runs, run_count);
+    it->cut_off |= ~outside;
+    walls_add_around(&it->walls, it->ends, plan->end_count, runs, run_count);
     for (uint32_t i = 0; i < run_count; i++) {
         free(runs[i].corners);
     }
 }
 
-static void plan_walls(const struct plan *plan, uint32_t group_count) {
-    uint32_t largest = 0;
-    for (uint32_t group = 0; group < group_count; group++) {
-        largest = count_members(plan, group) >= count_members(plan, largest) ? group : largest;
-    }
-    for (uint32_t group = 0; group < group_count; group++) {
-        if (group != largest) {
-            enclose_group(plan, group);
+void stage_plan_walls(struct stage_cluster *it) {
+    const struct moment *moment = it->view->moment;
+    struct plan plan = {.cluster = it, .end_count = it->count};
+    uint32_t weights[MAP_MOST_NODES] = {0};
+    for (uint32_t a = 0; a < it->count; a++) {
+        for (uint32_t b = 0; b < a; b++) {
+            it->cut_links += is_apart(moment, it->nodes[a], it->nodes[b]);
+            it->one_way_links +=
+                is_cut(moment, it->nodes[a], it->nodes[b]) != is_cut(moment, it->nodes[b], it->nodes[a]);
         }
     }
-}
-
-struct way stage_way(const struct stage_ring *ring, struct point from, struct point to) {
-    const struct wall_end start = {.at = on_map(ring, from)};
-    const struct wall_end end = {.at = on_map(ring, to)};
-    return walls_way(ring->walls, start, end);
+    plan.group_count = stage_find_groups(moment, it->nodes, it->count, plan.groups);
+    if (plan.group_count == 0 || plan.group_count > MOST_WALLS ||
+        (it->one_way_links > 0 && it->one_way_links < it->cut_links)) {
+        return;
+    }
+    for (uint32_t i = 0; i < it->count; i++) {
+        weights[plan.groups[i]] += is_named_by_partition(it->view, it->nodes[i]) ? 1 : MAP_MOST_NODES;
+        plan.outer = weights[plan.groups[i]] >= weights[plan.outer] ? plan.groups[i] : plan.outer;
+    }
+    for (uint32_t place = 0; place < it->map.count && !it->map.is_ring; place++) {
+        if (it->map.places[place].clients[0] > 0) {
+            add_user(&plan, place);
+        }
+    }
+    for (uint32_t group = 0; group <= plan.group_count; group++) {
+        if (group != plan.outer) {
+            enclose_group(&plan, group);
+        }
+    }
 }
 
 /* ---- Drawing ---- */
 
 /* A piece of wall across the link. If messages pass in one direction, an arrow shows which. */
-static void mark_link(const struct stage_view *view, const struct stage_ring *ring, uint32_t a, uint32_t b,
-                      bool is_one_of_few) {
-    const bool is_forth_cut = is_cut(view->moment, ring->order[a], ring->order[b]);
-    const struct point from = stage_ring_point(ring, is_forth_cut ? b : a, 1);
-    const struct point to = stage_ring_point(ring, is_forth_cut ? a : b, 1);
-    const double length = fmax(hypot(to.x - from.x, to.y - from.y), 1), size = fmin(9, ring->radius / 2);
+static void mark_link(const struct stage_cluster *it, uint32_t a, uint32_t b) {
+    const struct stage_view *view = it->view;
+    const bool is_one_of_few = it->cut_links <= MOST_MARKED_LINKS;
+    const bool is_forth_cut = is_cut(view->moment, it->nodes[a], it->nodes[b]);
+    const struct point from = map_on_canvas(it->area, it->ends[is_forth_cut ? b : a].at);
+    const struct point to = map_on_canvas(it->area, it->ends[is_forth_cut ? a : b].at);
+    const double length = fmax(hypot(to.x - from.x, to.y - from.y), 1), size = fmin(9, it->map.radius / 2);
     const double x = (to.x - from.x) / length * size, y = (to.y - from.y) / length * size;
     const struct point at = {(from.x + to.x) / 2, (from.y + to.y) / 2};
     canvas_line(view->canvas, from.x, from.y, to.x, to.y,
@@ -160,7 +195,7 @@ static void mark_link(const struct stage_view *view, const struct stage_ring *ri
     if (!is_one_of_few) {
         return;
     }
-    if (is_forth_cut && is_cut(view->moment, ring->order[b], ring->order[a])) {
+    if (is_forth_cut && is_cut(view->moment, it->nodes[b], it->nodes[a])) {
         canvas_line(view->canvas, at.x - y, at.y + x, at.x + y, at.y - x, pen_line(INK_VERMILION, 4));
     } else {
         const struct point arrow[] = {{at.x - y - x, at.y + x - y}, at, {at.x + y - x, at.y - x - y}};
@@ -168,62 +203,49 @@ static void mark_link(const struct stage_view *view, const struct stage_ring *ri
     }
 }
 
-static struct phrase name_direction(const struct stage_view *view, const struct stage_ring *ring) {
-    for (uint32_t a = 0; a < ring->count; a++) {
+static struct phrase name_direction(const struct stage_view *view, const struct stage_cluster *it) {
+    for (uint32_t a = 0; a < it->count; a++) {
         uint32_t unheard = 0, unreached = 0;
-        for (uint32_t b = 0; b < ring->count; b++) {
-            unheard += b != a && is_cut(view->moment, ring->order[b], ring->order[a]);
-            unreached += b != a && is_cut(view->moment, ring->order[a], ring->order[b]);
+        for (uint32_t b = 0; b < it->count; b++) {
+            unheard += b != a && is_cut(view->moment, it->nodes[b], it->nodes[a]);
+            unreached += b != a && is_cut(view->moment, it->nodes[a], it->nodes[b]);
         }
-        if (unheard + unreached == ring->count - 1 && (unheard == 0 || unreached == 0)) {
-            return phrase_of("%s cannot %s", fact_node_name(view->facts, ring->order[a]),
+        if (unheard + unreached == it->count - 1 && (unheard == 0 || unreached == 0)) {
+            return phrase_of("%s cannot %s", fact_node_name(view->facts, it->nodes[a]),
                              unheard > 0 ? "receive" : "send");
         }
     }
     return phrase_of("partition, one way");
 }
 
-void stage_draw_wall(const struct stage_view *view, const struct stage_ring *ring) {
+void stage_draw_walls(struct stage_cluster *it, struct rect *foot) {
+    const struct stage_view *view = it->view;
     const struct moment *moment = view->moment;
-    struct plan plan = {.ring = ring};
-    uint32_t links = 0, one_way = 0;
-    for (uint32_t a = 0; a < ring->count; a++) {
-        for (uint32_t b = 0; b < a; b++) {
-            links += is_apart(moment, ring->order[a], ring->order[b]);
-            one_way += is_cut(moment, ring->order[a], ring->order[b]) != is_cut(moment, ring->order[b], ring->order[a]);
-        }
-    }
-    if (links == 0) {
+    const uint32_t one_way = it->one_way_links;
+    if (it->cut_links + it->walls.count == 0) {
         return;
     }
-    const uint32_t group_count = stage_find_groups(moment, ring->order, ring->count, plan.groups);
-    struct stage_label label = {.at = {ring->area.x + 20, ring->area.y + 8}, .style = TYPE_AXIS, .ink = INK_FAINT};
-    const struct pen pen = {.ink = INK_VERMILION,
-                            .width = 3,
-                            .alpha = moment->fade != NULL ? moment->fade->cuts_share : 1,
-                            .dash = one_way > 0 ? 6 : 0};
-    struct phrase name = one_way > 0 ? name_direction(view, ring) : phrase_of("%s", fault_kind_name(FAULT_PARTITION));
-    const bool has_rings = group_count > 1 && group_count - 1 <= MOST_WALLS;
-    const bool is_clean = has_rings && (one_way == 0 || one_way == links);
-    if (!is_clean) {
-        name = phrase_fill("{} {link is|links are} cut{*}", phrase_count(links).text, links == 1,
-                           one_way > 0 ? phrase_of(", %u one way", one_way).text : "");
+    const struct pen pen = {INK_VERMILION, 3, moment->fade != NULL ? moment->fade->cuts_share : 1, one_way > 0 ? 6 : 0};
+    for (uint32_t i = 0; i < it->walls.count; i++) {
+        walls_draw(view->canvas, &it->walls, i, it->area, pen, (struct canvas_target){.kind = TARGET_WALL});
     }
-    if (stage_draw_label(view->canvas, ring->area, label, name.text)) {
-        canvas_line(view->canvas, ring->area.x, label.at.y, ring->area.x + 14, label.at.y, pen_line(INK_VERMILION, 4));
-    }
-    if (is_clean) {
-        plan_walls(&plan, group_count);
-        for (uint32_t i = 0; i < ring->walls->count; i++) {
-            walls_draw(view->canvas, ring->walls, i, ring->area, pen, (struct canvas_target){.kind = TARGET_WALL});
-        }
-        return;
-    }
-    for (uint32_t a = 0; a < ring->count; a++) {
+    for (uint32_t a = 0; a < it->count && it->walls.count == 0; a++) {
         for (uint32_t b = 0; b < a; b++) {
-            if (is_apart(moment, ring->order[a], ring->order[b])) {
-                mark_link(view, ring, a, b, links <= MOST_MARKED_LINKS);
+            if (is_apart(moment, it->nodes[a], it->nodes[b])) {
+                mark_link(it, a, b);
             }
         }
     }
+    struct phrase name = one_way > 0 ? name_direction(view, it) : phrase_of("%s", fault_kind_name(FAULT_PARTITION));
+    if (it->walls.count == 0) {
+        name = phrase_fill("{} {link is|links are} cut{*}", phrase_count(it->cut_links).text, it->cut_links == 1,
+                           one_way > 0 ? phrase_of(", %u one way", one_way).text : "");
+    }
+    const double y = foot->y + foot->height - 7;
+    const double width = 36 + canvas_text_within(view->canvas, foot->x + 20, y, foot->width - 20, ANCHOR_START,
+                                                 TYPE_AXIS, INK_FAINT, name.text)
+                                  .width;
+    canvas_line(view->canvas, foot->x, y, foot->x + 14, y, pen_line(INK_VERMILION, 3));
+    foot->x += width;
+    foot->width -= width;
 }

@@ -1,0 +1,149 @@
+#include "viz/run/blame.h"
+
+#include "sim/base/memory.h"
+#include "viz/run/stage_item.h"
+
+#include <assert.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+static struct run *repeat(const struct run *run, const struct scenario *scenario) {
+    return run_prepare(scenario, &(struct run_options){.tie_salt = run->options.tie_salt});
+}
+
+/* ---- Illegal steps ---- */
+
+bool blame_find_step(const struct run *run, sim_time harm, struct illegal_step *step) {
+    struct expectation steps = {.kind = EXPECT_CHECK, .subject = "raft-steps"}; /* any of them switches on all rules */
+    struct scenario scenario = *run->scenario;
+    scenario.expectations = &steps;
+    scenario.expectation_count = 1;
+    struct run *again = repeat(run, &scenario);
+    step->rule = NULL;
+    while (run_advance(again, harm, 1) > 0) {
+        for (int check = STEP_CHECK_RAFT; check < STEP_CHECK_END; check++) {
+            const struct illegal_step *found = steps_take_illegal(again->invariants[0], (enum step_check)check);
+            if (found != NULL && (step->rule == NULL || step->rule == found->rule)) {
+                *step = *found;
+            }
+        }
+    }
+    run_free(again);
+    return step->rule != NULL;
+}
+
+/* ---- Early replies ---- */
+
+struct entry_search {
+    struct stage_inspector inspector;
+    struct probe *commits; /* each one that is higher than all before it */
+    uint32_t commit_count;
+    const struct operation *operation;
+    uint64_t index; /* of its entry; 0: none is found */
+    bool may_be_committed, has_cells;
+};
+
+static uint64_t commit_before(const struct entry_search *search, sim_time at) {
+    uint32_t count = search->commit_count;
+    while (count > 0 && search->commits[count - 1].at >= at) {
+        count--;
+    }
+    return count > 0 ? search->commits[count - 1].a : 0;
+}
+
+static void note_commit(void *context, const struct probe *probe) {
+    struct entry_search *search = context;
+    if (probe->kind == PROBE_COMMIT && probe->a > commit_before(search, SIM_NEVER)) {
+        search->commits = memory_grow(search->commits, search->commit_count, sizeof *search->commits);
+        search->commits[search->commit_count++] = *probe;
+    }
+}
+
+/* A retry may be in the log twice. A cell without a term is in a snapshot, and may hold anything. */
+static void look_at_cell(struct inspector *to, const struct stage_mark *mark) {
+    struct entry_search *search = (struct entry_search *)to;
+    const struct operation *wanted = search->operation;
+    if (mark->kind != STAGE_CELL || mark->index < to->column) {
+        return;
+    }
+    const struct request *request = mark->request;
+    search->has_cells = true;
+    if (mark->colour == 0) {
+        search->may_be_committed = true;
+    } else if (request != NULL && request->kind == wanted->kind && request->key == wanted->key &&
+               request->value == wanted->value) {
+        search->index = mark->index;
+        search->may_be_committed |= !mark->is_hollow || mark->index <= commit_before(search, SIM_NEVER);
+    }
+}
+
+static bool is_early(struct entry_search *search, struct run *again, const struct operation *operation) {
+    assert(operation->served_by != NODE_NONE);
+    run_advance(again, operation->completed, UINT64_MAX);
+    search->operation = operation;
+    search->index = 0;
+    search->may_be_committed = false;
+    search->inspector.base.column = commit_before(search, operation->invoked) + 1;
+    do {
+        search->has_cells = false;
+        cluster_inspect(again->cluster, operation->served_by, &search->inspector.base);
+        search->inspector.base.column += STAGE_MOST_CELLS;
+    } while (search->has_cells && !search->may_be_committed);
+    return search->index > 0 && !search->may_be_committed;
+}
+
+const struct operation *blame_find_early_reply(const struct run *run, const struct operation *const *operations,
+                                               uint32_t count, struct illegal_step *step) {
+    static const struct step_rule rule = {.source = "Raft 5.3",
+                                          .words = "a node reports a write as done only after its entry is committed"};
+    struct run *again = repeat(run, run->scenario);
+    struct entry_search search = {.inspector = stage_inspector_of(again, look_at_cell)};
+    cluster_observe(again->cluster, (struct cluster_observer){.context = &search, .probe = note_commit});
+    const struct operation *found = NULL;
+    for (uint32_t i = 0; i < count && found == NULL; i++) {
+        found = is_early(&search, again, operations[i]) ? operations[i] : NULL;
+    }
+    if (found != NULL) {
+        char asked[64];
+        operation_print((enum operation_kind)found->kind, found->key, asked, sizeof asked);
+        *step = (struct illegal_step){.rule = &rule,
+                                      .danger = "The next leader may overwrite the entry",
+                                      .node = found->served_by,
+                                      .culprit = found->served_by,
+                                      .deed.at = found->completed,
+                                      .facts[0].at = -1,
+                                      .fact_count = 1};
+        snprintf(step->deed.text, sizeof step->deed.text, "%.80s acknowledges a %s that is not committed",
+                 cluster_name(run->cluster, found->served_by), asked);
+        snprintf(step->facts[0].text, sizeof step->facts[0].text,
+                 "It is entry %" PRIu64 " of this log, but no node has committed beyond entry %" PRIu64, search.index,
+                 commit_before(&search, SIM_NEVER));
+    }
+    run_free(again);
+    free(search.commits);
+    return found;
+}
+
+/* ---- Faults ---- */
+
+bool blame_spares_faults(const struct run *run, const struct operation *const *operations, uint32_t count,
+                         sim_time at) {
+    struct scenario scenario = *run->scenario;
+    scenario.fault_count = scenario.expectation_count = 0;
+    struct run *again = repeat(run, &scenario);
+    run_advance(again, at, UINT64_MAX);
+    const struct history *history = load_history(again->load);
+    uint32_t same = 0;
+    for (uint32_t k = 0; k < history->count; k++) {
+        const struct operation *it = &history->operations[k];
+        for (uint32_t i = 0; i < count; i++) {
+            const struct operation *own = operations[i];
+            const bool ends_alike =
+                it->completed == own->completed && it->outcome == own->outcome && it->result == own->result;
+            same += it->process == own->process && it->sequence == own->sequence && (ends_alike || own->completed > at);
+        }
+    }
+    run_free(again);
+    return same == count;
+}

@@ -1,0 +1,111 @@
+/* The page that the verdict opens: violations, findings, goals, and what was simulated. */
+#include "sim/account/simulated.h"
+#include "viz/charts/finding_list.h"
+#include "viz/window/player_internal.h"
+
+#include <string.h>
+
+enum { MARK = 18, GAP = 10 };
+
+struct writer {
+    struct canvas *canvas;
+    struct rect area;  /* that is still free */
+    uint32_t left_out; /* lines */
+};
+
+static void skip(struct writer *writer, double height) {
+    writer->area.y += height;
+    writer->area.height -= height;
+}
+
+/* Returns where it stands. That has no height if it is left out. */
+static struct rect write_text(struct writer *writer, double indent, enum type_style style, enum ink ink,
+                              const char *text) {
+    struct rect box = {writer->area.x + indent, writer->area.y, writer->area.width - indent, 0};
+    const uint32_t lines = canvas_paragraph_lines(writer->canvas, box.width, style, text);
+    if (writer->left_out > 0 || lines * LINE > writer->area.height) {
+        writer->left_out += lines;
+        return box;
+    }
+    box.height =
+        LINE * canvas_paragraph(writer->canvas, box.x, box.y + LINE / 2.0, box.width, LINE, lines, style, ink, text);
+    skip(writer, box.height + 2);
+    return box;
+}
+
+static void add_target(struct canvas *canvas, struct rect rect, sim_time at) {
+    canvas_target(canvas, &(struct canvas_target){.rect = rect, .kind = TARGET_ITEM, .node = ITEM_MOMENT, .at = at});
+}
+
+/* A violation that the scenario expects is no finding, so violations have lines of their own. */
+static void write_findings(struct writer *writer, const struct loaded_run *loaded) {
+    for (const struct violation *it = loaded->violations; it < loaded->violations + loaded->violation_count; it++) {
+        const struct phrase words = phrase_of("%s: %s", it->is_expected ? "As expected" : "VIOLATED", it->words);
+        add_target(writer->canvas, write_text(writer, 0, TYPE_STRONG, INK_VERMILION, words.text), it->at);
+    }
+    const struct findings *findings = &loaded->account.findings;
+    struct finding_groups groups = findings_group(&findings, 1);
+    struct rect box = writer->area;
+    box.height =
+        finding_list_draw(writer->canvas, box,
+                          (struct listed_findings){
+                              .groups = &groups, .pool_count = 1, .skips_violations = loaded->counterexample != NULL});
+    add_target(writer->canvas, box, ending_moment(loaded));
+    skip(writer, box.height + (box.height > 0 || loaded->violation_count > 0 ? GAP : 0));
+    finding_groups_free(&groups);
+}
+
+static void draw_goal(struct canvas *canvas, double x, double y, enum goal_state state) {
+    if (state == GOAL_MET) {
+        canvas_path(canvas, (const struct point[]){{x, y}, {x + 3.5, y + 4}, {x + 10, y - 4}}, 3, false,
+                    pen_line(INK_GREEN, 1.5));
+    } else if (state == GOAL_MISSED) {
+        canvas_line(canvas, x + 1, y - 4, x + 9, y + 4, pen_line(INK_VERMILION, 1.5));
+        canvas_line(canvas, x + 1, y + 4, x + 9, y - 4, pen_line(INK_VERMILION, 1.5));
+    } else {
+        canvas_circle(canvas, x + 5, y, 4, pen_line(INK_FAINT, 1.5));
+    }
+}
+
+/* Those that are not met come first, so that they are never the ones left out. */
+static void write_goals(struct writer *writer, const struct loaded_run *loaded) {
+    static const enum goal_state order[] = {GOAL_MISSED, GOAL_UNKNOWN, GOAL_MET};
+    static const char *const ends[] = {[GOAL_MET] = "", [GOAL_MISSED] = ": missed", [GOAL_UNKNOWN] = ": not known"};
+    for (size_t turn = 0; turn < sizeof order / sizeof order[0]; turn++) {
+        for (uint32_t i = 0; i < loaded->goal_count; i++) {
+            const struct goal_line *goal = &loaded->goals[i];
+            if (goal->state != order[turn]) {
+                continue;
+            }
+            const struct rect box =
+                write_text(writer, MARK, TYPE_BODY, goal->state == GOAL_MISSED ? INK_VERMILION : INK_TEXT,
+                           phrase_of("%s%s", goal->words.text, ends[goal->state]).text);
+            if (box.height > 0) {
+                draw_goal(writer->canvas, box.x - MARK, box.y + LINE / 2.0, goal->state);
+            }
+        }
+    }
+}
+
+static void write_simulated(struct writer *writer, const struct scenario *scenario) {
+    const struct phrase clients = simulated_clients(scenario);
+    struct text words = {0};
+    text_add(&words, "%s: %s", simulated_kind(scenario).text, simulated_design(scenario).text);
+    text_add(&words, "%s%s", clients.text[0] != '\0' ? " · clients: " : "", clients.text);
+    text_add(&words, "%s", strchr(words.bytes, '*') != NULL ? " (" SIMULATED_KEY ")" : "");
+    write_text(writer, 0, TYPE_BODY, INK_FAINT, words.bytes);
+    text_free(&words);
+}
+
+void report_page_draw(struct canvas *canvas, const struct player *player, struct rect area) {
+    struct writer writer = {canvas, {area.x, area.y, area.width, area.height - LINE}, 0};
+    write_findings(&writer, player->loaded);
+    write_goals(&writer, player->loaded);
+    skip(&writer, GAP);
+    write_simulated(&writer, player->loaded->scenario);
+    if (writer.left_out > 0) {
+        canvas_text(
+            canvas, area.x, area.y + area.height - LINE / 2.0, ANCHOR_START, TYPE_AXIS, INK_FAINT,
+            phrase_of("%u more line%s in a larger window", writer.left_out, writer.left_out == 1 ? "" : "s").text);
+    }
+}
