@@ -95,15 +95,20 @@ static struct sentence tell_few_failures(const struct sentence_source *source, c
     return it;
 }
 
-/* Requests that a short partition holds up cause no finding, but they were not served. False: there are none. */
-static bool tell_waits(const struct run_cells *cells, struct sentence *it) {
+/* Short or rare waits cause no finding, but these requests were not served. False: there are none. */
+static bool tell_waits(const struct run_cells *cells, const struct course *course, struct sentence *it) {
     double count = 0;
     for (uint32_t i = 0; i < cells->period_count; i++) {
         const struct cell total = cells_total(&cells->periods[i]);
         count += total.held > 0 ? total.unserved.waited : 0;
     }
-    *it = (struct sentence){.lead = phrase_fill("{} {request waits|requests wait} until a partition heals",
-                                                phrase_count(count).text, count == 1, "")};
+    const char *when = "until a partition heals";
+    if (count == 0) {
+        count = (double)course->waited;
+        when = "during a fault";
+    }
+    *it = (struct sentence){
+        .lead = phrase_fill("{} {request waits|requests wait} {*}", phrase_count(count).text, count == 1, when)};
     return count > 0;
 }
 
@@ -162,7 +167,7 @@ static struct sentence tell(const struct sentence_source *source, const struct r
         add_other_faults(source->run, &account->findings, first, &it);
     } else if (account->cells.overall.share > 0) {
         it = tell_few_failures(source, &account->cells);
-    } else if (!tell_waits(&account->cells, &it)) {
+    } else if (!tell_waits(&account->cells, source->course, &it)) {
         return sentence_of_success(source);
     }
     sentence_put_goals_first(source->run, &it);

@@ -8,8 +8,8 @@ WARMUP = 3
 DENIED = ["pause", "outage", "region-down", "reads-down", "writes-down", "requests-fail", "slow", "stale-reads", "writes-at-risk"]
 
 
-def draw_system(chance, regions):
-    model = chance.choice(["raft", "paxos", "quorum", "leader", "feed"])
+def draw_system(chance, regions, models=("raft", "paxos", "quorum", "leader", "feed")):
+    model = chance.choice(models)
     params = {
         "raft": [{}, {"reads": "lease"}, {"election_timeout": ["2s", "2500ms"]}, {"election_timeout": ["3500ms", "4s"]}],
         "paxos": [{}, {"reads": "log"}],
@@ -33,6 +33,13 @@ def draw_fault(chance, regions, system, number):
         {"slow-disk": {"of": node, "times": chance.choice([2, 300])}}])
     length = chance.choice(["100ms", "1s", "2s", "4s", "5s", None])
     return {"name": f"f{number}", "at": f"{chance.randint(4, 7) + 3 * number}s"} | ({"for": length} if length else {}) | kind
+
+
+def draw_rival(scenario):
+    """The same scenario with other parameters, and its nodes in the opposite order."""
+    own = scenario["systems"]["store"]
+    other = draw_system(random.Random(scenario["seed"] + 1), own["placement"][::-1], [own["model"]])
+    return scenario | {"systems": {"store": other | {"nodes": own["nodes"]}}}
 
 
 def draw(seed):

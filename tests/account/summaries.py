@@ -3,6 +3,7 @@
 Each function yields triples: a name, what the program shows, and what follows."""
 
 import html
+import math
 import re
 from statistics import median_high
 
@@ -52,11 +53,14 @@ def of_cells(findings, periods, places):
             yield it["text"], it["most"], max(period[kind][at]["median_s"] / periods[0][kind][at]["median_s"] for at in named)
 
 
+def is_sound(row):
+    return not any(it["level"] == "failure" or (it["level"] != "note" and it["name"] in (
+        "writes-lost", "copies-destroyed", "fails-without-fault", "backlog-grows")) for it in row["findings"])
+
+
 def of_comparison(choice, seeds, plot):
     """`seeds` has the periods that `run` gives for each seed of the first design."""
     row = choice["rows"][0]
-    is_sound = not any(it["level"] == "failure" or (it["level"] != "note" and it["name"] in (
-        "writes-lost", "copies-destroyed", "fails-without-fault", "backlog-grows")) for it in row["findings"])
     for at, period in enumerate(row["periods"]):
         stops = [float(it[at]["stop_s"]) for it in seeds if at > 0 and it[at]["happened"]]
         if stops:
@@ -65,9 +69,36 @@ def of_comparison(choice, seeds, plot):
         shares = [[it["failed"] for it in pair if it["failed"] is not None] for pair in zip(period["reads"], period["writes"])]
         serves = all(it and max(it) <= 0.05 for it in shares) and (period["stop_s"] or 0) < 3
         is_late = choice["periods"][at]["late_s"] > 0 and period["touched"]
-        yield f"serves every region in period {at}", 1 in choice["best"]["serves_every_region"][at], serves and is_sound and not is_late
+        yield f"serves every region in period {at}", 1 in choice["best"]["serves_every_region"][at], serves and is_sound(row) and not is_late
     for share in re.findall(r"serves (\S+) overall", plot) if len(row["periods"]) == 2 else ():
         yield "the share that the plot says is served", share, 1.0 - row["periods"][1]["failed"]
+
+
+def of_best(choice):
+    """For one seed, so that no difference is noise. Times tie if they differ by at most 2%, or are printed alike."""
+    def beats(one, other):
+        return other - one > 0.02 * other and printed(one) != printed(other)
+
+    def printed(time):
+        return f"{time:.3g}" if 0.1 <= time < 1 else f"{time:.2g}"
+
+    def least(scores):
+        beaten = [it for it in scores.values() if any(beats(other, it) for other in scores.values())]
+        return [number for number, it in scores.items() if it < min(beaten, default=math.inf)]
+
+    sound = {number: it for number, it in enumerate(choice["rows"], 1) if is_sound(it)}
+    for at, words in enumerate(choice["periods"]):
+        is_late = words["late_s"] > 0 and any(it["periods"][at]["touched"] for it in choice["rows"])
+        rows = {number: it for number, it in sound.items() if it["periods"][at]["happened"] and not is_late}
+        for kind in ("reads", "writes"):
+            asked = {number: [it for it in row["periods"][at][kind] if it["failed"] is not None] for number, row in rows.items()}
+            times = {number: max(it["median_s"] for it in cells) for number, cells in asked.items() if cells and all(it["failed"] < 0.5 for it in cells)}
+            yield f"fastest {kind} in period {at}", choice["best"][f"fastest_{kind}"][at], least(times)
+        fresh = [number for number, row in rows.items() if row["never_stale"] and not any(it["stale"] or it["stale_after"] for it in row["periods"])]
+        yield f"never stale in period {at}", choice["best"]["never_stale"][at], fresh
+    feeds = {number: it["fan_out"] for number, it in sound.items() if it.get("fan_out") and not it["fan_out"]["delivery_open"]}
+    for name, key in (("least_work", "work_per_request"), ("fastest_delivery", "delivery_max_s")) if "least_work" in choice["best"] else ():
+        yield name, choice["best"][name][0], least({number: it[key] for number, it in feeds.items() if it[key] is not None})
 
 
 def of_page(page, terminal, findings):

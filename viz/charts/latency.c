@@ -81,10 +81,10 @@ static bool range_of(const struct latencies groups[CURVES], double *low, double 
 static void describe(const struct facts *facts, char *note, size_t size) {
     char warmup[AXIS_LABEL_BYTES];
     if (facts->warmup > 0) {
-        snprintf(note, size, "successful operations after the warm-up of %s",
+        snprintf(note, size, "all successes of the whole run, from %s on",
                  format_value(warmup, sizeof warmup, UNIT_SECONDS, fact_seconds(facts->warmup)));
     } else {
-        snprintf(note, size, "successful operations");
+        snprintf(note, size, "all successes of the whole run");
     }
     if (facts->fault_count > 0) {
         snprintf(note + strlen(note), size - strlen(note), "; dashed: those that met a fault");

@@ -219,10 +219,13 @@ static bool is_shown_by_marks(const struct choice *choice, const struct finding_
     const enum finding_kind kind = group->finding.kind;
     const bool is_of_share = kind == FINDING_REGION_DOWN || kind == FINDING_READS_DOWN || kind == FINDING_WRITES_DOWN ||
                              kind == FINDING_REQUESTS_FAIL;
+    const bool ends_with_fault = kind == FINDING_OUTAGE && !group->finding.is_bound &&
+                                 group->finding.most < choice->periods[spots.period].length_s + OUTAGE_S;
     for (uint32_t i = 0; i < group->count; i++) {
         const struct row_period *it = &choice->rows[group->members[i]].periods[spots.period];
         const bool has_note = kind == FINDING_CONFLICTING_WRITES && it->split_keys > 0 && !(it->lost_writes > 0);
-        const bool has_place = is_of_share && group->finding.period == spots.period;
+        const bool has_place =
+            (is_of_share || (ends_with_fault && it->failed >= 1)) && group->finding.period == spots.period;
         if (isnan(spots.in_fault[group->members[i]].x) || !(has_note || has_place)) {
             return false;
         }

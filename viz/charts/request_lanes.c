@@ -302,13 +302,15 @@ static void draw_figures(const struct drawing *it, const struct shown_lane *lane
     const char *const harms[] = {has_cells ? shares.text : counted.text, counted.text, NULL};
     const char *harm =
         lane->unserved > 0 ? canvas_first_fitting(it->canvas, room, TYPE_SMALL_STRONG, harms) : "all served";
+    const bool has_time =
+        harm == shares.text || (own->harm.text[0] == '\0' && lane->unserved > 0 && it->view->now == 0);
     const bool has_outcome = lane->unserved > 0 || (lane->served > 0 && (lane->stale == 0 || row.height >= 4 * LINE));
     const struct {
         const char *text;
         enum type_style style;
         enum ink ink;
     } lines[] = {{has_outcome ? harm : "", TYPE_SMALL_STRONG, lane->unserved > 0 ? INK_VERMILION : INK_GREEN},
-                 {(has_cells && harm == shares.text ? &own->harm_when : &nothing)->text, TYPE_AXIS, INK_FAINT},
+                 {(has_time ? &own->harm_when : &nothing)->text, TYPE_AXIS, INK_FAINT},
                  {(lane->stale > 0 ? &stale : &nothing)->text, TYPE_SMALL_STRONG, INK_PURPLE},
                  {own->normally[ACCESS_READ].text, TYPE_AXIS, INK_BLUE},
                  {own->normally[ACCESS_WRITE].text, TYPE_AXIS, INK_ORANGE}};

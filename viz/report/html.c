@@ -3,6 +3,7 @@
 #include "viz/report/html.h"
 
 #include "sim/account/headline.h"
+#include "sim/account/service/table.h"
 #include "sim/run/words/answer.h"
 #include "sim/run/words/check_scope.h"
 #include "sim/run/words/check_words.h"
@@ -454,7 +455,7 @@ static void add_findings(const struct report *report, const struct counterexampl
 static void add_first_screen(struct report *report) {
     const struct run *run = report->run;
     const struct run_account *account = report->source->account;
-    const struct course course = course_of(run);
+    const struct course course = table_course(run);
     const struct sentence sentence = headline_of(run, account, &course, NULL);
     struct counterexample *violation = counterexample_of(run, report->facts);
     struct choice *choice = choice_of_run(run, account);

@@ -329,7 +329,7 @@ static void take_backlog(struct facts *facts, const struct run *run) {
     if (run->scenario->design == NULL) {
         return;
     }
-    const struct course course = course_of(run);
+    const struct course course = course_of(run, NULL);
     if (course.has_backlog) {
         facts->course = memory_new(1, sizeof *facts->course);
         *facts->course = course;

@@ -178,6 +178,7 @@ static void describe_harm(const struct scenario *scenario, const struct choice_s
         lane->harm_when = words.during;
         if (period_shows_worst(&words)) { /* the lane shows all stretches, so it counts its marks instead */
             lane->harm = (struct phrase){""};
+            lane->harm_when = phrase_of("in all the time shown");
         }
     }
 }

@@ -1,5 +1,6 @@
 #include "viz/window/loaded_run.h"
 
+#include "sim/account/service/table.h"
 #include "sim/base/memory.h"
 #include "sim/base/range.h"
 #include "sim/base/room.h"
@@ -63,7 +64,7 @@ static int by_weight(const void *a, const void *b) {
 
 static void take_words(struct loaded_run *loaded) {
     uint32_t count;
-    loaded->course = course_of(loaded->run);
+    loaded->course = table_course(loaded->run);
     loaded->sentence = sentence_with_notes(loaded->run, loaded->facts->account, &loaded->readings, &loaded->course);
     loaded->story = story_tell_all(loaded->run, &loaded->story_count);
     loaded->counterexample = counterexample_of(loaded->run, loaded->facts);

@@ -228,8 +228,11 @@ static struct phrase count_rest_words(const struct view *view) {
     }
     assert(kinds != 0);
     const int kind = kinds == BOTH_KINDS ? OUTAGE_OF_ALL : __builtin_ctz(kinds);
-    return count_words(cells_sum(view->cells, regions, kind).unserved, noun_of(view, kind),
-                       choice_in_places(view->setting, regions).text);
+    const struct unserved_requests requests = cells_sum(view->cells, regions, kind).unserved;
+    if (requests.count == 0) { /* those that block a closed load have begun in an earlier period */
+        return (struct phrase){""};
+    }
+    return count_words(requests, noun_of(view, kind), choice_in_places(view->setting, regions).text);
 }
 
 static struct run_finding failures_of(const struct view *view, const char *noun, struct cell sum) {
@@ -270,8 +273,10 @@ static bool find_failures(const struct view *view, struct run_finding *found) {
         finding.subject = phrase_of("%s%s", finding.subject.text, choice_in_places(view->setting, counted).text);
     }
     finding.unserved = unserved;
-    if (!view->is_closed) { /* a blocked client sends few requests, so their number would mislead */
-        finding.detail = count_rest_words(view);
+    finding.detail = count_rest_words(view);
+    if (view->is_closed &&
+        finding.detail.text[0] != '\0') { /* a blocked client sends few, so the share stays in front */
+        finding.detail = phrase_of("in all, %s", finding.detail.text);
     }
     *found = finding;
     return true;
@@ -289,7 +294,9 @@ static void add_failures(const struct view *view, struct findings *findings) {
         finding.detail = phrase_of("%s%s%s", finding.detail.text, fail_usual ? "; " : "",
                                    count_words(others->unserved, noun, "").text);
     } else if (fail_others && fail_usual) {
-        finding.detail = phrase_of("for %ss, it is %s", noun, phrase_share(cell_failed_share(others)).text);
+        finding.detail =
+            phrase_of("%s%sfor %ss, the share is %s", finding.detail.text, finding.detail.text[0] != '\0' ? "; " : "",
+                      noun, phrase_share(cell_failed_share(others)).text);
     }
     if (fail_usual || fail_others) {
         findings_add(findings, &finding);

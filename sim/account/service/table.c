@@ -312,3 +312,27 @@ void cells_of_finished(const struct run *run, const struct choice_setting *setti
     table_take_run(measuring, run);
     table_end(measuring, run, requests);
 }
+
+struct course table_course(const struct run *run) {
+    if (run->options.is_lean || run->scenario->workload_count == 0 || run->scenario->fault_count == 0) {
+        return course_of(run, NULL);
+    }
+    struct choice_setting *setting = memory_new(1, sizeof *setting);
+    struct run_cells *cells = memory_new(1, sizeof *cells);
+    bool *has_waited = memory_new(load_history(run->load)->count, sizeof *has_waited);
+    struct run_requests requests;
+    choice_setting_add(setting, run->scenario);
+    cells_of_finished(run, setting, cells, &requests);
+    for (uint32_t i = 0; i < CHOICE_MOST_REGIONS * ACCESS_COUNT; i++) {
+        const struct request_list *list = &requests.of[i / ACCESS_COUNT][i % ACCESS_COUNT];
+        for (uint32_t k = 0; k < list->count; k++) {
+            has_waited[list->items[k].operation] = list->items[k].has_waited;
+        }
+    }
+    const struct course course = course_of(run, has_waited);
+    requests_free(&requests);
+    free(has_waited);
+    free(cells);
+    free(setting);
+    return course;
+}

@@ -5,6 +5,8 @@
 #include "sim/account/service/cells.h"
 #include "sim/account/service/requests.h"
 
+struct course;
+
 /* Call it for a prepared run. With `is_compared`, the table gets the further figures of a comparison. */
 struct table_measuring;
 struct table_measuring *table_begin(const struct run *run, const struct choice_setting *setting, bool is_compared,
@@ -28,5 +30,6 @@ void table_abandon(struct table_measuring *measuring); /* in place of table_take
 /* The cells of a finished run that is not lean, without a twin. `requests` is as `kept` above. */
 void cells_of_finished(const struct run *run, const struct choice_setting *setting, struct run_cells *cells,
                        struct run_requests *requests);
+struct course table_course(const struct run *run); /* with the waits of those cells */
 
 #endif

@@ -36,9 +36,9 @@ static void print_cases(const struct recovery *recovery, uint64_t seeds) {
                i == 0               ? ""
                : one->collapsed > 0 ? "collapses"
                                     : "recovers",
-               width, one->words, share_words(during, one->served), share_words(after, one->after));
-        if (one->goal > 0) {
-            printf(" of %s", recovery->goals[one->goal].metric);
+               width, one->words, share_words(during, one->served), share_words(after, one->served_after));
+        if (one->goal > 0 || (one->collapsed > 0 && one->served_after >= recovery->goals[0].least)) {
+            printf(", but %s of %s", share_words(after, one->after), recovery->goals[one->goal].metric);
         }
         if (one->collapsed > 0 && seeds > 1) {
             printf("  (%u of %" PRIu64 " seeds)", one->collapsed, seeds);
@@ -106,12 +106,12 @@ static void print_recovery(const struct scenario *scenario, const struct recover
         text_free(&words);
         return;
     }
-    text_add(
-        &words,
-        "The scenario has no faults, so gameday injects some into each system, for %d s each. The table shows "
-        "the requests that are served during the fault, and %s %d s afterwards. Less than %s afterwards is a collapse.",
-        (int)(RECOVERY_FAULT_TIME / SIM_SECOND), recovery->goals[0].metric, (int)(RECOVERY_WAIT / SIM_SECOND),
-        share_words(share, recovery->goals[0].least));
+    text_add(&words,
+             "The scenario has no faults, so gameday injects some into each system, for %d s each. The table shows "
+             "the requests that are served during the fault, and %d s afterwards. If %s is then below %s, that is a "
+             "collapse.",
+             (int)(RECOVERY_FAULT_TIME / SIM_SECOND), (int)(RECOVERY_WAIT / SIM_SECOND), recovery->goals[0].metric,
+             share_words(share, recovery->goals[0].least));
     report_wrapped(stdout, words.bytes, 0, 0);
     print_cases(recovery, seeds);
     print_unused(scenario, recovery);
@@ -151,6 +151,7 @@ static void print_json(const struct scenario *scenario, const struct recovery *r
         json_put_seed(&json, "seed", one->seed);
         json_put_string(&json, "metric", recovery->goals[one->goal].metric);
         json_put_number(&json, "served", one->served < 0 ? NAN : one->served);
+        json_put_number(&json, "served_after", one->served_after < 0 ? NAN : one->served_after);
         json_put_number(&json, "during", one->during < 0 ? NAN : one->during);
         json_put_number(&json, "after", one->after < 0 ? NAN : one->after);
         json_end(&json);

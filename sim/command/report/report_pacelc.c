@@ -114,6 +114,17 @@ static struct phrase else_words(const struct run *run, const struct pacelc *pace
                                                                                        : pacelc->verdict.else_why);
 }
 
+/* The table has the stale reads. It has no sides, so their share stays, and says what it counts. */
+static void show_partition(const struct pacelc *pacelc, FILE *to) {
+    struct pacelc_evidence evidence = pacelc->evidence;
+    struct text words = {0};
+    evidence.partition_stale_reads = 0;
+    text_add(&words, "%s%s", evidence.judged_runs > 0 ? "counted by side, over the whole run: " : "",
+             pacelc_judge(&evidence).partition_why);
+    report_wrapped(to, words.bytes, 5, 5);
+    text_free(&words);
+}
+
 void report_pacelc(struct run *run, const struct report_style *style, FILE *to) {
     for (uint32_t i = 0; pacelc_system(run, i) != UINT32_MAX; i++) {
         uint32_t system = pacelc_system(run, i);
@@ -126,7 +137,7 @@ void report_pacelc(struct run *run, const struct report_style *style, FILE *to) 
                  pacelc->verdict.label);
         report_heading(style, to, title);
         fprintf(to, "  P  ");
-        report_wrapped(to, pacelc->verdict.partition_why, 5, 5);
+        show_partition(pacelc, to);
         fprintf(to, "  E  ");
         report_wrapped(to, else_words(run, pacelc, &style->account->cells).text, 5, 5);
         fprintf(to, "\n");

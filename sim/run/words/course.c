@@ -75,7 +75,7 @@ static double round_rate(const struct scenario *scenario, double measured) {
     return fabs(measured - own) <= 0.15 * own ? own : round(measured / unit) * unit;
 }
 
-static void take_requests(struct course *course, const struct run *run) {
+static void take_requests(struct course *course, const struct run *run, const bool *has_waited) {
     const struct history *history = load_history(run->load);
     int64_t *times = memory_new(history->count, sizeof *times);
     uint32_t count = 0, first = 0;
@@ -87,7 +87,8 @@ static void take_requests(struct course *course, const struct run *run) {
             continue;
         }
         struct course_slice *slice = &course->slices[course_slice_at(course, it->invoked)];
-        const bool is_ok = measures_is_served(run->measures, it);
+        const bool waits = has_waited != NULL && has_waited[i];
+        const bool is_ok = !waits && measures_is_served(run->measures, it);
         *(is_ok ? &slice->ok : &slice->failed) += 1;
         if (is_ok) {
             times[count++] = it->completed - it->invoked;
@@ -96,6 +97,7 @@ static void take_requests(struct course *course, const struct run *run) {
             first = count;
         } else {
             *(is_ok ? &course->ok : &course->failed) += feed_sample_weight(it);
+            course->waited += waits ? feed_sample_weight(it) : 0;
             course->rejected +=
                 is_ok && run->scenario->workloads[it->workload].kind == WORKLOAD_API && it->expected != 0;
             course->failed_at_start += !is_ok && it->invoked < course->started ? feed_sample_weight(it) : 0;
@@ -136,9 +138,9 @@ static void take_backlog(struct course *course, const struct journal *journal) {
     free(backlogs);
 }
 
-struct course course_of(const struct run *run) {
+struct course course_of(const struct run *run, const bool *has_waited) {
     struct course course = {.duration = run->scenario->duration, .started = course_started(run)};
-    take_requests(&course, run);
+    take_requests(&course, run, has_waited);
     if (journal_of(run->cluster) != NULL) {
         take_backlog(&course, journal_of(run->cluster));
     }

@@ -1,7 +1,7 @@
 /* The course of a run as its users saw it, in equal slices of time: plain numbers, which outlive the run.
  *
  * A request counts in the slice in which it began. As in the table of service, a request that is still open when the
- * run ends is left out, unless its deadline has passed. */
+ * run ends is left out, unless its deadline has passed, and one that has waited out a fault counts as failed. */
 #ifndef SIM_RUN_WORDS_COURSE_H
 #define SIM_RUN_WORDS_COURSE_H
 
@@ -22,6 +22,7 @@ struct course {
     /* These leave out the warm-up. */
     uint64_t ok, failed;
     uint64_t rejected;      /* of `ok` */
+    uint64_t waited;        /* of `failed` */
     double p50_s, p99_s;    /* NAN: none succeeded */
     double calm_s;          /* the median time in the slices that were fastest; NAN likewise */
     double rate;            /* requests per second, while clients sent any; the scenario's own number if it is near */
@@ -31,7 +32,8 @@ struct course {
     sim_time started;    /* that time */
 };
 
-struct course course_of(const struct run *run);
+/* `has_waited` has a flag for each operation, or is NULL. table_course (sim/account/service/table.h) works them out. */
+struct course course_of(const struct run *run, const bool *has_waited);
 sim_time course_started(const struct run *run);  /* only `started`, which a lean run has too */
 uint64_t course_failures(const struct run *run); /* including the warm-up; also for a lean run */
 

@@ -85,11 +85,11 @@ static struct pacelc_answer answer_time(const struct run *run, const struct pace
                               &p50) &&
             measures_value_of(run->measures, pacelc->system, phrase_of("%s.latency.p99", kinds[i][0]).text, window,
                               &p99)) {
-            return (struct pacelc_answer){.question = kinds[i][1],
-                                          .answer = phrase_seconds(p50),
-                                          .reason =
-                                              phrase_of("That is the median in normal operation. 99%% take at most %s.",
-                                                        phrase_seconds(p99).text)};
+            return (struct pacelc_answer){
+                .question = kinds[i][1],
+                .answer = phrase_seconds(p50),
+                .reason = phrase_of("That is the median of all clients, outside the faults. 99%% take at most %s.",
+                                    phrase_seconds(p99).text)};
         }
     }
     return (struct pacelc_answer){.question = kinds[0][1],

@@ -1,5 +1,6 @@
 #include "sim/search/gameday/recovery.h"
 
+#include "sim/account/service/counting.h"
 #include "sim/account/service/table.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
@@ -222,7 +223,7 @@ struct trying {
 /* After it, a worker sends one flag for each system, for used_systems_mark. */
 struct finding {
     uint32_t goal;
-    double during, after, served;
+    double during, after, served, served_after;
     char problem[300];
     struct recovery_goal goals[RECOVERY_MOST_GOALS]; /* of a run without a fault */
     uint32_t goal_count;
@@ -272,15 +273,26 @@ static uint32_t find_missed(const struct run *run, const struct recovery *recove
     return 0;
 }
 
-static double find_served_share(const struct run *run) {
+static double served_share(const struct period_cells *period) {
+    const struct cell total = cells_total(period);
+    return total.asked > 0 ? 1 - cell_failed_share(&total) : -1;
+}
+
+static void find_served_shares(const struct run *run, struct finding *finding) {
+    const struct interval judged = judged_interval(run->scenario);
+    struct run_requests requests;
+    struct period_cells *afterwards = memory_new(1, sizeof *afterwards);
     struct choice_setting *setting = memory_new(1, sizeof *setting);
     struct run_cells *cells = memory_new(1, sizeof *cells);
     choice_setting_add(setting, run->scenario);
-    cells_of_finished(run, setting, cells, NULL);
-    const struct cell total = cells_total(&cells->periods[run->scenario->fault_count > 0 ? 1 : NORMAL_PERIOD]);
+    cells_of_finished(run, setting, cells, &requests);
+    counting_fill(&requests, &(struct period_times){.during = judged, .blamed = judged}, afterwards);
+    finding->served = served_share(&cells->periods[run->scenario->fault_count > 0 ? 1 : NORMAL_PERIOD]);
+    finding->served_after = served_share(afterwards);
+    requests_free(&requests);
+    free(afterwards);
     free(cells);
     free(setting);
-    return total.asked > 0 ? 1 - cell_failed_share(&total) : -1;
 }
 
 static void judge_run(const struct run *run, const struct recovery *recovery, struct finding *finding) {
@@ -291,7 +303,7 @@ static void judge_run(const struct run *run, const struct recovery *recovery, st
         choose_goals(run, finding);
     }
     const char *metric = has_fault ? recovery->goals[finding->goal].metric : finding->goals[0].metric;
-    finding->served = find_served_share(run);
+    find_served_shares(run, finding);
     finding->during = metric[0] != '\0' ? value_in(run, metric, fault_interval(run->scenario)) : -1;
     finding->after = metric[0] != '\0' ? value_in(run, metric, judged_interval(run->scenario)) : -1;
 }
@@ -337,6 +349,7 @@ static void note_finding(struct recovery *recovery, struct recovery_case *one, u
         one->seed = seed;
         one->goal = finding->goal;
         one->served = finding->served;
+        one->served_after = finding->served_after;
         one->during = finding->during;
         one->after = finding->after;
     }

@@ -33,6 +33,7 @@ struct recovery_case {
     uint32_t goal;        /* the first goal that this seed missed; 0 if it missed none */
     double during, after; /* availability of that goal with that seed; -1: there were no operations */
     double served;        /* share of all requests in the fault, as the table of service counts them; -1 likewise */
+    double served_after;  /* the same in the time that is judged */
 };
 
 struct recovery {

@@ -1,6 +1,7 @@
 #include "viz/ext/workbench/board.h"
 
 #include "sim/account/findings/finding.h"
+#include "sim/account/service/table.h"
 #include "sim/run/words/goals.h"
 #include "viz/board/note.h"
 #include "viz/ext/workbench/boxes.h"
@@ -12,7 +13,7 @@
 #include <assert.h>
 
 struct board board_of(const struct run *run, const struct facts *facts, const struct readings *readings) {
-    struct board board = {.run = run, .facts = facts, .readings = readings, .course = course_of(run)};
+    struct board board = {.run = run, .facts = facts, .readings = readings, .course = table_course(run)};
     board.sentence = sentence_with_notes(run, facts->account, readings, &board.course);
     return board;
 }

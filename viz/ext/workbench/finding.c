@@ -1,5 +1,6 @@
 #include "viz/ext/workbench/finding.h"
 
+#include "sim/account/service/table.h"
 #include "sim/base/memory.h"
 #include "sim/ext/workbench/scenario/edit.h"
 #include "sim/format/json.h"
@@ -82,7 +83,7 @@ char *finding_play(const struct search_order *order, struct finding_change chang
         readings_take(&readings, run);
         run_conclude(run);
         account_finish(accountant, NULL);
-        const struct course course = course_of(run);
+        const struct course course = table_course(run);
         *sentence = sentence_with_notes(run, account, &readings, &course);
         if (sentence->check == NULL && !sentence->is_of_fault && cJSON_GetArraySize(change.faults) == 1) {
             blame_last_fault(run, sentence);

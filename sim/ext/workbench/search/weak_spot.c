@@ -1,5 +1,6 @@
 #include "sim/ext/workbench/search/weak_spot.h"
 
+#include "sim/account/service/table.h"
 #include "sim/base/memory.h"
 #include "sim/design/design.h"
 #include "sim/format/json.h"
@@ -111,7 +112,7 @@ static cJSON *sets_of(const struct hunt *hunt, const struct variant *variant) {
 /* ---- What breaks ---- */
 
 static double failed_share(const struct run *run) {
-    const struct course course = course_of(run);
+    const struct course course = table_course(run);
     return course.failed > 0 ? (double)course.failed / (double)(course.ok + course.failed) : 0;
 }
 
