@@ -67,6 +67,8 @@ void finding_add_sentence(const struct run_finding *finding, uint64_t runs, stru
     }
     if (sentence != NULL) {
         add_filled(finding, sentence, out);
+    } else if (detail[0] == '\0') { /* a stored finding may lack it */
+        detail = finding_kinds[finding->kind].name;
     }
     if (detail[0] != '\0') {
         text_add(out, "%s%s", sentence != NULL ? ": " : "", detail);
