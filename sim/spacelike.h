@@ -1037,6 +1037,12 @@ struct inspector {
  * the same either way. */
 struct inspector *node_stage(const struct node *node);
 
+/* For critical paths: the request goes on now, after it has waited at this node since its arrival, or since the last
+ * call for it. `reason` is a constant that follows "waits for", such as "the next read round"; NULL: it has waited for
+ * its own messages. Without a request, it is about whatever this handler lets go on. The run stays the same. */
+void node_wait_ends(const struct node *node, const struct request *request, const char *reason);
+bool node_records_waits(const struct node *node); /* false: node_wait_ends does nothing */
+
 /* ---- A model's description ------------------------------------------------------------------------------------ */
 
 enum parameter_type {

@@ -1,5 +1,7 @@
 #include "models/consensus/grants.h"
 
+#include "models/consensus/waits.h"
+
 #include <assert.h>
 
 struct holder { /* times are on the leader's clock */
@@ -83,6 +85,7 @@ void grants_expire(struct node *node, struct grants *grants) {
     for (uint64_t left = grants->awaited; left != 0; left &= left - 1) {
         const size_t index = (size_t)__builtin_ctzll(left);
         if (grants->holders[index].until <= node_monotonic(node)) {
+            node_wait_ends(node, NULL, WAITS_FOR_LEASE);
             end_grant(node, grants, index);
         }
     }

@@ -2,6 +2,7 @@
 
 #include "models/consensus/ballot.h"
 #include "models/consensus/lease_probes.h"
+#include "models/consensus/waits.h"
 
 struct held_read {
     uint64_t index;
@@ -93,6 +94,7 @@ void read_lease_serve(struct node *node, struct read_lease *lease, uint64_t appl
     uint32_t kept = 0;
     for (uint32_t i = 0; i < lease->read_count; i++) {
         if (lease->reads[i].index <= applied) {
+            node_wait_ends(node, lease->reads[i].request, WAITS_FOR_WRITES);
             answer(node, state, lease->reads[i].request);
             node_free(node, lease->reads[i].request);
         } else {

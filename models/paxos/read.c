@@ -37,6 +37,7 @@ static void take_answer(struct node *node, struct paxos *px, size_t from, uint64
     for (uint32_t i = 0; i < px->read_count; i++) {
         if (read_at(px, i)->question == px->question) {
             read_at(px, i)->slot = px->newest_slot;
+            node_wait_ends(node, &read_at(px, i)->request, NULL);
         }
     }
     if (px->role == PX_LEADER && px->newest_slot >= px->next) {
@@ -46,6 +47,9 @@ static void take_answer(struct node *node, struct paxos *px, size_t from, uint64
 
 static void start_quorum_read(struct node *node, struct paxos *px) {
     px->question++;
+    for (uint32_t i = 0; i < px->read_count && node_records_waits(node); i++) {
+        node_wait_ends(node, &read_at(px, i)->request, WAITS_FOR_ROUND);
+    }
     px->is_asking = true;
     px->answers = px->newest_slot = 0;
     send_question(node, px);
@@ -66,6 +70,7 @@ void px_serve_reads(struct node *node, struct paxos *px) {
             return;
         }
         assert(read->question <= px->question); /* the query began after the read had arrived */
+        node_wait_ends(node, &read->request, WAITS_FOR_WRITES);
         node_reply(node, &read->request, stored_get(&px->replica.values, read->request.key));
         px->read_head = (px->read_head + 1) % px->read_capacity;
         px->read_count--;

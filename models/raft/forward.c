@@ -29,7 +29,10 @@ static void ask_next(struct node *node, struct raft *raft) {
     raft->is_asking = true;
     for (uint32_t i = 0; i < raft->reads.count; i++) {
         struct rf_waiter *waiter = &raft->reads.waiters[raft->reads.head + i];
-        waiter->round = waiter->round == 0 ? raft->question : waiter->round;
+        if (waiter->round == 0) {
+            waiter->round = raft->question;
+            node_wait_ends(node, &waiter->request, "the reply to an earlier read");
+        }
     }
     send_read_index(node, raft);
 }
@@ -39,6 +42,7 @@ static void serve(struct node *node, struct raft *raft) {
     while ((waiter = rf_queue_front(&raft->reads)) && waiter->index <= raft->applied_index) {
         /* Dissertation 6.4: the leader has answered a request that was sent after the read arrived. */
         assert(waiter->round != 0 && (waiter->round < raft->question || !raft->is_asking));
+        node_wait_ends(node, &waiter->request, WAITS_FOR_WRITES);
         rf_answer_read(node, raft, &waiter->request);
         rf_queue_pop(&raft->reads);
     }
@@ -80,6 +84,7 @@ void rf_on_read_index_reply(struct node *node, struct raft *raft, const struct m
         struct rf_waiter *waiter = &raft->reads.waiters[raft->reads.head + i];
         if (waiter->index == not_known && waiter->round == reply->question) {
             waiter->index = reply->index;
+            node_wait_ends(node, &waiter->request, NULL);
         }
     }
     serve(node, raft);

@@ -71,6 +71,7 @@ struct cluster_recorder {
     void *context;
     uint64_t (*hold)(void *context, enum wait_kind what);
     void (*go_on)(void *context, enum wait_kind what, uint64_t name);
+    void (*explain)(void *context, const struct request *request, const char *reason); /* as node_wait_ends */
 };
 /* An all-zero struct means no recorder, as at the start of a run. */
 void cluster_record(struct cluster *cluster, struct cluster_recorder recorder);

@@ -16,6 +16,16 @@ void cluster_wait_ends(const struct cluster *cluster, enum wait_kind what, uint6
     }
 }
 
+bool node_records_waits(const struct node *node) {
+    return node->cluster->recorder.explain != NULL;
+}
+
+void node_wait_ends(const struct node *node, const struct request *request, const char *reason) {
+    if (node_records_waits(node)) {
+        node->cluster->recorder.explain(node->cluster->recorder.context, request, reason);
+    }
+}
+
 const struct request *event_request(const struct event *event) {
     const struct packet *packet = event->kind == EVENT_DELIVER && event->small == TYPE_REQUEST ? event->payload : NULL;
     return packet != NULL ? (const struct request *)(const void *)packet->body : NULL;

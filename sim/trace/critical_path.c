@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 
+#include <assert.h>
 #include <stdlib.h>
 
 const char *const part_names[PART_COUNT] = {
@@ -31,6 +32,7 @@ struct hop {
     node_id node;                  /* the node that acts; NODE_NONE: a message in flight, or unknown */
     bool waited;                   /* the operation waited at the node between the preceding hop in time and this one */
     const struct known_wait *wait; /* that wait, if it is known */
+    const char *reason;            /* its name, if the model has given one */
 };
 
 struct walk {
@@ -48,8 +50,14 @@ struct walk {
     struct request_seen {
         node_id from;
         uint64_t call;
-    } * requests; /* requests that the operation caused */
+        step_name latest; /* the step in which it arrived, got a core, or last went on */
+    } * requests;         /* requests that the operation caused */
     uint32_t request_count;
+    struct named_wait {
+        step_name from, until;
+        const char *reason;
+    } * named; /* the waits of these requests that models have named */
+    uint32_t named_count;
     struct hop *hops; /* backwards */
     uint32_t count;
     uint32_t base; /* the first hop that was added since the search last returned to the operation */
@@ -114,7 +122,29 @@ static void touch(struct walk *walk, step_name name, const struct step *step, st
     }
     if (step->account.call != 0 && step->account.status < 0) {
         walk->requests = memory_grow(walk->requests, walk->request_count, sizeof *walk->requests);
-        walk->requests[walk->request_count++] = (struct request_seen){step->account.from, step->account.call};
+        walk->requests[walk->request_count++] = (struct request_seen){step->account.from, step->account.call, name};
+    }
+    for (uint32_t i = 0; i < walk->request_count && step->held == WAIT_INPUT; i++) {
+        if (walk->requests[i].latest == cause) {
+            walk->requests[i].latest = name;
+        }
+    }
+}
+
+/* A step in which one of its requests goes on belongs to the operation, whatever has caused it. */
+static void take_note(struct walk *walk, const struct step_note *note) {
+    for (uint32_t i = walk->request_count; i-- > 0;) {
+        struct request_seen *request = &walk->requests[i];
+        if (request->from != note->from || request->call != note->call) {
+            continue;
+        }
+        if (note->reason != NULL && request->latest < note->step) {
+            walk->named = memory_grow(walk->named, walk->named_count, sizeof *walk->named);
+            walk->named[walk->named_count++] = (struct named_wait){request->latest, note->step, note->reason};
+        }
+        request->latest = note->step;
+        walk->is_touched[note->step - walk->root] = true;
+        return;
     }
 }
 
@@ -124,6 +154,8 @@ static void find_touched(struct walk *walk) {
     walk->is_touched[0] = true;
     walk->comings = memory_grow(NULL, 0, sizeof *walk->comings);
     walk->comings[walk->coming_count++] = (struct coming){walk->root, walk->client};
+    uint32_t note_count, next_note = 0;
+    const struct step_note *notes = steps_notes(walk->steps, walk->root + 1, &note_count);
     for (step_name name = walk->root + 1; name <= walk->end; name++) {
         const struct step *step = steps_at(walk->steps, name);
         step_name cause = cause_of(walk, name);
@@ -131,6 +163,9 @@ static void find_touched(struct walk *walk) {
             step->account.kind != EVENT_SUMMARY_TIMER && is_within(walk, cause) && walk->is_touched[cause - walk->root];
         if (is_caused || is_answer(walk, step) || wait_ending_in(walk, step) != NULL) {
             touch(walk, name, step, cause);
+        }
+        while (next_note < note_count && notes[next_note].step == name) {
+            take_note(walk, &notes[next_note++]);
         }
     }
 }
@@ -172,8 +207,11 @@ static step_name writer_of(struct walk *walk, step_name begun, step_name usual) 
  * action names its operation, but a client step that this operation caused must belong to its own client. */
 static step_name last_act(struct walk *walk, step_name deadline) {
     for (step_name name = deadline - 1; name > walk->root; name--) {
-        node_id node = steps_at(walk->steps, name)->account.node;
-        if (is_touched(walk, name) && (node == walk->client || node == NODE_NONE)) {
+        const struct step *step = steps_at(walk->steps, name);
+        const node_id node = step->account.node;
+        const bool is_unseen =
+            step->is_lost || (step->account.kind == EVENT_SUMMARY_MESSAGE && step->account.call == 0);
+        if (!is_unseen && is_touched(walk, name) && (node == walk->client || node == NODE_NONE)) {
             return name;
         }
     }
@@ -261,6 +299,7 @@ static void turn_to_operation(struct walk *walk) {
     walk->count = at + 1;
     walk->base = walk->count;
     walk->hops[at].waited = true;
+    walk->hops[at].reason = steps_at(walk->steps, walk->hops[at].name)->reason;
     add_hop(walk, next != 0 ? next : walk->root, walk->hops[at].node);
 }
 
@@ -308,15 +347,49 @@ static bool skip_to_request(struct walk *walk) {
     return false;
 }
 
+/* Like skip_wait, for a wait that the model has named. A timer that names one has let go on whatever was at its node.
+ */
+static bool skip_named_wait(struct walk *walk) {
+    struct hop *hop = &walk->hops[walk->count - 1];
+    const struct step *step = steps_at(walk->steps, hop->name);
+    struct named_wait wait = {0};
+    if (step->reason != NULL && step->account.kind == EVENT_SUMMARY_TIMER && !is_touched(walk, hop->name)) {
+        wait = (struct named_wait){came_before(walk, hop), hop->name, step->reason};
+    }
+    for (uint32_t i = 0; i < walk->named_count; i++) {
+        if (walk->named[i].until == hop->name) {
+            wait = walk->named[i];
+        }
+    }
+    if (wait.from == 0) {
+        return false;
+    }
+    assert(wait.from < hop->name);
+    hop->waited = true;
+    hop->reason = wait.reason;
+    walk->base = walk->count;
+    add_hop(walk, wait.from, hop->node);
+    return true;
+}
+
+static bool is_from_other_client(const struct walk *walk, const struct step *step) {
+    return step->account.kind == EVENT_SUMMARY_MESSAGE && step->account.from >= cluster_node_count(walk->cluster) &&
+           step->account.from != walk->client;
+}
+
 static void find_hops(struct walk *walk) {
+    uint32_t note_count;
+    if (steps_notes(walk->steps, walk->root, &note_count) != NULL) {
+        find_touched(walk);
+    }
     add_hop(walk, walk->end, walk->client);
     while (walk->hops[walk->count - 1].name != walk->root) {
-        if (skip_wait(walk) || skip_to_request(walk)) {
+        if (skip_wait(walk) || skip_named_wait(walk) || skip_to_request(walk)) {
             continue;
         }
         step_name name = walk->hops[walk->count - 1].name, cause = cause_of(walk, name);
-        if (is_within(walk, cause) && steps_has(walk->steps, cause)) {
-            const struct step *step = steps_at(walk->steps, name);
+        const struct step *step = steps_at(walk->steps, name);
+        if (is_within(walk, cause) && steps_has(walk->steps, cause) && !is_from_other_client(walk, step)) {
             add_hop(walk, cause, actor_of(steps_at(walk->steps, cause), step));
         } else {
             turn_to_operation(walk);
@@ -419,6 +492,7 @@ static struct path_segments find_segments(const struct walk *walk) {
                                        .status = -1};
         if (hop->waited) {
             segment.part = hop->wait != NULL ? hop->wait->part : waited_for(walk, i);
+            segment.reason = segment.part == PART_BATCH ? hop->reason : NULL;
             segment.name = step->account.kind == EVENT_SUMMARY_TIMER ? step->account.name : NULL;
             add_segment(&segments, segment);
         } else if (step->held == WAIT_INPUT || step->held == WAIT_READ) {
@@ -441,6 +515,7 @@ struct path_segments critical_path_find(const struct steps *steps, const struct 
     free(walk.is_touched);
     free(walk.comings);
     free(walk.requests);
+    free(walk.named);
     free(walk.hops);
     return segments;
 }

@@ -28,10 +28,11 @@ extern const char *const part_meanings[PART_COUNT]; /* a clause */
 struct path_segment {
     enum part part;
     sim_time from, until;
-    node_id node;     /* where it waited; for the network, the sender */
-    node_id peer;     /* for the network, the receiver; for a retry, the called node; else NODE_NONE */
-    const char *name; /* type of message, name of a timer, or step of a disk read; may be NULL */
-    int status;       /* for a reply, enum reply_status; else -1 */
+    node_id node;       /* where it waited; for the network, the sender */
+    node_id peer;       /* for the network, the receiver; for a retry, the called node; else NODE_NONE */
+    const char *name;   /* type of message, name of a timer, or step of a disk read; may be NULL */
+    int status;         /* for a reply, enum reply_status; else -1 */
+    const char *reason; /* of a wait, as the model has named it (node_wait_ends); or NULL */
 };
 
 /* Names of the two segments of a read from a disk, which are also the names of their spans. */

@@ -27,7 +27,7 @@ struct pursuit {
     step_name forget_at; /* old steps are forgotten when this many are known */
     void (*visit)(void *context, const struct critical_path *path); /* NULL: the paths are kept */
     void *context;
-    bool is_in_order, with_side_calls;
+    bool is_in_order, with_side_calls, is_of_twin;
     uint32_t visited; /* number of paths visited so far, if they are visited in order */
 };
 
@@ -173,7 +173,13 @@ static void pursue(struct pursuit *pursuit, const uint32_t *indices, uint32_t co
         pursuit->work = journal != NULL ? work_index_make(journal) : (struct work_index){0};
         pursuit->run = run_prepare(run->scenario, &options);
         pursuit->steps = steps_new(pursuit->run->cluster, on_event_ended, pursuit);
+        if (pursuit->is_of_twin) {
+            cluster_cancel_faults(pursuit->run->cluster);
+        }
         run_until(pursuit->run, run->scenario->duration);
+        if (pursuit->ended < count) { /* an operation may end while the run settles */
+            run_finish_tests(pursuit->run);
+        }
         if (pursuit->ended < count) { /* an operation may end in the very last event */
             on_event_ended(pursuit);
         }
@@ -187,6 +193,12 @@ static void pursue(struct pursuit *pursuit, const uint32_t *indices, uint32_t co
 
 struct critical_paths critical_paths_of(const struct run *run, const uint32_t *indices, uint32_t count) {
     struct pursuit pursuit = {.first = run};
+    pursue(&pursuit, indices, count);
+    return pursuit.paths;
+}
+
+struct critical_paths critical_paths_of_twin(const struct run *twin, const uint32_t *indices, uint32_t count) {
+    struct pursuit pursuit = {.first = twin, .is_of_twin = true};
     pursue(&pursuit, indices, count);
     return pursuit.paths;
 }

@@ -81,6 +81,10 @@ static enum span_status status_of(int reply) {
 static void name_segment(const struct cluster *cluster, const struct path_segment *segment, char *name, size_t size) {
     const char *about = segment->name != NULL ? segment->name : "";
     const char *space = segment->name != NULL ? " " : "";
+    if (segment->reason != NULL) {
+        snprintf(name, size, "waits for %s", segment->reason);
+        return;
+    }
     switch (segment->part) {
     case PART_NETWORK:
         snprintf(name, size, "%s to %s", segment->name != NULL ? segment->name : "message",

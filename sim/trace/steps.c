@@ -15,6 +15,8 @@ struct steps {
     step_name first;
     step_name *last_at;      /* by endpoint */
     struct step before_call; /* the step that was active before a call got its connection */
+    struct step_note *notes;
+    uint32_t note_count, note_capacity;
 };
 
 /* ---- Looking ---- */
@@ -30,6 +32,15 @@ bool steps_has(const struct steps *steps, step_name name) {
 const struct step *steps_at(const struct steps *steps, step_name name) {
     assert(steps_has(steps, name));
     return &steps->items[name - steps->first];
+}
+
+const struct step_note *steps_notes(const struct steps *steps, step_name from, uint32_t *count) {
+    uint32_t first = steps->note_count;
+    while (first > 0 && steps->notes[first - 1].step >= from) {
+        first--;
+    }
+    *count = steps->note_count - first;
+    return *count > 0 ? &steps->notes[first] : NULL;
 }
 
 bool steps_are_same_route(const struct step *one, const struct step *other) {
@@ -70,7 +81,8 @@ static void begin_step(struct steps *steps, struct step step) {
     }
     step.first = world_next_sequence(cluster_world(steps->cluster));
     step.asked = step.in_new_role = NODE_NONE;
-    step.has_written = step.is_invocation = false;
+    step.has_written = step.is_invocation = step.is_lost = false;
+    step.reason = NULL;
     if (step.account.node != NODE_NONE) {
         step.before = steps->last_at[step.account.node];
         steps->last_at[step.account.node] = steps->first + steps->count;
@@ -128,6 +140,26 @@ static void on_sent(void *context, const struct message_notice *notice) {
     }
 }
 
+static void on_lost(void *context, const struct message_notice *notice) {
+    struct steps *steps = context;
+    if (steps->count > 0 && notice->arrives != SIM_NEVER) {
+        last_step(steps)->is_lost = true;
+    }
+}
+
+static void on_explain(void *context, const struct request *request, const char *reason) {
+    struct steps *steps = context;
+    if (steps->count == 0) {
+        return;
+    }
+    if (request == NULL) {
+        last_step(steps)->reason = reason;
+        return;
+    }
+    steps->notes = memory_reserve(steps->notes, steps->note_count, &steps->note_capacity, sizeof *steps->notes);
+    steps->notes[steps->note_count++] = (struct step_note){steps_last(steps), request->from, request->call, reason};
+}
+
 static void on_probe(void *context, const struct probe *probe) {
     struct steps *steps = context;
     if (steps->count > 0 && probe->kind == PROBE_ROLE) {
@@ -145,6 +177,12 @@ void steps_forget(struct steps *steps, step_name before) {
     memmove(steps->items, steps->items + gone, (steps->count - gone) * sizeof *steps->items);
     steps->first += gone;
     steps->count -= gone;
+    uint32_t kept;
+    const struct step_note *notes = steps_notes(steps, before, &kept);
+    if (notes != NULL) {
+        memmove(steps->notes, notes, kept * sizeof *notes);
+    }
+    steps->note_count = kept;
 }
 
 struct steps *steps_new(struct cluster *cluster, void (*ended)(void *context), void *context) {
@@ -156,14 +194,17 @@ struct steps *steps_new(struct cluster *cluster, void (*ended)(void *context), v
     steps->first = 1;
     steps->last_at = memory_new(config->node_count + config->client_count, sizeof *steps->last_at);
     world_watch(cluster_world(cluster), on_event, steps);
-    cluster_record(cluster, (struct cluster_recorder){.context = steps, .hold = on_hold, .go_on = on_go_on});
-    cluster_observe(cluster, (struct cluster_observer){.context = steps, .probe = on_probe, .sent = on_sent});
+    cluster_record(cluster, (struct cluster_recorder){
+                                .context = steps, .hold = on_hold, .go_on = on_go_on, .explain = on_explain});
+    cluster_observe(cluster,
+                    (struct cluster_observer){.context = steps, .probe = on_probe, .sent = on_sent, .lost = on_lost});
     return steps;
 }
 
 void steps_free(struct steps *steps) {
     if (steps != NULL) {
         free(steps->items);
+        free(steps->notes);
         free(steps->last_at);
         free(steps);
     }

@@ -22,6 +22,16 @@ struct step {
     node_id in_new_role;          /* a node that became leader, follower or candidate; NODE_NONE: none */
     bool has_written;             /* the node has written to its disk */
     bool is_invocation;           /* a client invoked an operation, so no earlier step can be its cause */
+    bool is_lost;                 /* its message was stopped on arrival */
+    const char *reason;           /* what node_wait_ends has said without a request; or NULL */
+};
+
+/* A call of node_wait_ends for a request. */
+struct step_note {
+    step_name step;
+    node_id from;
+    uint64_t call;
+    const char *reason;
 };
 
 struct steps;
@@ -34,6 +44,8 @@ step_name steps_last(const struct steps *steps); /* the newest one */
 /* Returns a step, which must not have been forgotten. The pointer is valid until the next step. */
 const struct step *steps_at(const struct steps *steps, step_name name);
 bool steps_has(const struct steps *steps, step_name name);
+/* The notes from this step on, oldest first. They are valid until the next one. */
+const struct step_note *steps_notes(const struct steps *steps, step_name from, uint32_t *count);
 void steps_note_invocation(struct steps *steps); /* in the newest step */
 void steps_forget(struct steps *steps, step_name before);
 

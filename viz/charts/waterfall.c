@@ -224,7 +224,7 @@ static void say_title(const struct span *whole, const struct share *largest, cha
     char latency[AXIS_LABEL_BYTES];
     snprintf(title, size, "One %s operation: %s, %s %s", whole->name,
              format_value(latency, sizeof latency, UNIT_SECONDS, length_of(whole)),
-             largest->share > 0.5 ? "most of it" : "mostly", part_phrases[largest->part]);
+             largest->share > 0.5 ? "most of it" : "the largest part", part_phrases[largest->part]);
 }
 
 /* Writes a title such as "One get request: 58 ms, 71% of it in read db.items". */
