@@ -343,6 +343,7 @@ test('models-load_laws-mistakes', find_program('models/load_laws'), args: [space
 test('models-load_laws-all', find_program('models/load_laws'), args: [spacelike, 'turn-1000'], protocol: 'tap', suite: 'full')
 test('account-laws-all', find_program('account/laws'), args: [spacelike, 'turn-2000'], protocol: 'tap', suite: 'full')
 test('account-cases', find_program('account/cases'), args: spacelike, protocol: 'tap', suite: 'quick')
+test('account-reasons', find_program('account/reasons'), args: [spacelike, '1-12'], protocol: 'tap', suite: 'slow')
 test('account-summary_cases', find_program('account/summary_cases'), args: spacelike, protocol: 'tap', suite: 'slow')
 test('account-simulated', find_program('account/simulated'), args: spacelike, protocol: 'tap', suite: 'quick')
 test('runs-misleading', find_program('runs/misleading'), args: spacelike, protocol: 'tap', suite: 'quick')

@@ -3,6 +3,8 @@
 #include "sim/account/service/setting.h"
 #include "sim/check/progress/majority.h"
 #include "sim/check/trait_values.h"
+#include "sim/run/claimed.h"
+#include "sim/run/lax.h"
 #include "sim/scenario/model_traits.h"
 #include "sim/scenario/regions.h"
 
@@ -81,4 +83,30 @@ bool reads_under_lease(const struct system_config *system) {
 bool orders_by_clocks(const struct system_config *system) {
     return traits_apply(&(struct traits){.model = system->model, .params = system->params},
                         "timestamps=client|coordinator");
+}
+
+bool freshness_needs_clocks(const struct scenario *scenario, const struct system_config *system) {
+    bool has_leases = reads_under_lease(system);
+    for (uint32_t i = 0; i < system->use_count && system->model->home != NULL; i++) {
+        has_leases |=
+            system->uses[i].system != UINT32_MAX && reads_under_lease(&scenario->systems[system->uses[i].system]);
+    }
+    return (has_leases || orders_by_clocks(system)) && claimed_holds(scenario, "linearizable");
+}
+
+struct phrase stale_reason_of(const struct scenario *scenario) {
+    const struct system_config *system = &scenario->systems[scenario->workloads[0].target];
+    const struct traits traits = {.model = system->model, .params = system->params};
+    if (lax_is_system(scenario, system)) {
+        const bool has_quorums = traits_parameter(system->model, "r") != NULL;
+        return phrase_of("%s; latencies that vary more may show it",
+                         has_quorums ? "r + w ≤ n" : "a replica answers alone");
+    }
+    if (traits_apply(&traits, "fanout=push|hybrid|rates")) {
+        return phrase_of("a post is pushed after it is acknowledged");
+    }
+    if (claimed_holds(scenario, "linearizable")) {
+        return phrase_of("the guarantee does not cover these clocks, disks or dependencies");
+    }
+    return phrase_of("these settings have no guarantee (spacelike explain %s)", system->model->name);
 }

@@ -19,4 +19,8 @@ bool reads_under_lease(const struct system_config *system);
 bool orders_by_clocks(const struct system_config *system);  /* timestamps decide which write is the latest */
 bool needs_known_rates(const struct system_config *system); /* it takes its users' rates from the workloads */
 
+/* Whether it claims linearizability, but only with accurate clocks. */
+bool freshness_needs_clocks(const struct scenario *scenario, const struct system_config *system);
+struct phrase stale_reason_of(const struct scenario *scenario); /* why the first workload's reads can be stale */
+
 #endif

@@ -6,6 +6,7 @@
 #include "sim/account/service/setting.h"
 #include "sim/base/memory.h"
 #include "sim/caller/route.h"
+#include "sim/scenario/designs.h"
 #include "sim/scenario/model_traits.h"
 #include "sim/scenario/product_name.h"
 #include "sim/scenario/regions.h"
@@ -13,6 +14,7 @@
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 enum { MOST_SYSTEMS = 4, MOST_PLACES = 6 }; /* more are only counted */
 
@@ -346,6 +348,48 @@ static struct phrase others_words(const struct scenario *scenario, const cJSON *
     return list;
 }
 
+static bool has_part(const char *name, const char *part) {
+    while (*name != '\0' && strncasecmp(name, part, strlen(part)) != 0) {
+        name++;
+    }
+    return *name != '\0';
+}
+
+/* Whether the line of the design or of its clients has this setting anyway, or it is only a text. */
+static bool is_told(const struct subject *it, const char *path) {
+    const struct traits traits = {.model = it->system->model, .params = it->system->params};
+    for (const struct model_trait *trait = NULL; (trait = traits_next(&traits, TRAIT_DECISIVE, trait)) != NULL;) {
+        if (trait->parameter != NULL && strcmp(path, phrase_of("params.%s", trait->parameter).text) == 0) {
+            return true;
+        }
+    }
+    return text_has_word("title question answer expect allow deny nodes placement workload.deadline "
+                         "workload.retries.attempts workload.retries.timeout",
+                         path);
+}
+
+/* "timestamps query, disk.sync 5ms". A model or a product is left out if the design's name has it. */
+static struct phrase differences_words(const struct subject *it, const cJSON *differences) {
+    struct phrase list = {""};
+    for (const cJSON *item = differences != NULL ? differences->child : NULL; item != NULL; item = item->next) {
+        const char *path = item->string, *text = cJSON_GetStringValue(item);
+        const bool is_named =
+            text != NULL && text_has_word("model like", path) && has_part(designs_chosen_name(it->scenario), text);
+        if (is_named || is_told(it, path)) {
+            continue;
+        }
+        char *value = cJSON_PrintUnformatted(item);
+        path += strncmp(path, "params.", strlen("params.")) == 0 ? strlen("params.") : 0;
+        if (cJSON_IsObject(item->child)) { /* a list of faults or steps is too long */
+            append(&list, ", ", phrase_of("its own %s", path));
+        } else {
+            append(&list, ", ", phrase_of("%s %s", path, text != NULL ? text : value));
+        }
+        cJSON_free(value);
+    }
+    return list;
+}
+
 struct phrase simulated_kind(const struct scenario *scenario) {
     cJSON *written = cJSON_Parse(scenario->designs.written);
     const struct subject target = subject_of(scenario, written, target_of(scenario));
@@ -360,6 +404,7 @@ struct phrase simulated_design(const struct scenario *scenario) {
     cJSON *written = cJSON_Parse(scenario->designs.written);
     const struct subject target = subject_of(scenario, written, target_of(scenario));
     struct phrase words = system_words(&target, "; ", true);
+    append(&words, "; ", differences_words(&target, json_get(written, "differences")));
     append(&words, "; ", simulated_machine(scenario));
     append(&words, "; ", others_words(scenario, written));
     append(&words, "; ", phrase_of("%s", scenario->designs.borrowed));
@@ -432,6 +477,10 @@ static struct phrase policy_words(const struct scenario *scenario, uint32_t inde
     const struct workload_config *workload = &scenario->workloads[index];
     const cJSON *written = cJSON_GetArrayItem(workloads, (int)index);
     struct phrase words = attempts_words(&workload->policy, written);
+    if (workload->policy.writes_near > 0) {
+        const uint32_t region = scenario->systems[workload->policy.writes_near - 1].regions[0];
+        append(&words, "; ", phrase_of("posts go to %s*", region_place(&scenario->network, region)));
+    }
     if (scenario->fault_count == 0 || count_servers(&scenario->systems[workload->target]) < 2) {
         return words;
     }

@@ -30,7 +30,7 @@ void caller_init(struct caller *caller, const struct cluster *cluster, const str
     caller->oldest = caller->newest = caller->oldest_named = UINT32_MAX;
     caller->route_key = draw_key(seed, DRAW_ROUTE, name);
     caller->backoff_key = draw_key(seed, DRAW_BACKOFF, name);
-    route_init(&caller->route, cluster, policy->route, system, endpoint, index);
+    route_init(&caller->route, cluster, policy, system, endpoint, index);
     down_nodes_init(caller, cluster);
 }
 
@@ -319,7 +319,7 @@ static bool discredits(const struct calls *calls, const struct call *call) {
 }
 
 static void note_unanswered(struct calls *calls, const struct call *call, bool is_refused) {
-    route_unanswered(&call->caller->route, calls->arena, routed_key(calls, call), call->asked);
+    route_unanswered(&call->caller->route, calls->arena, routed_key(calls, call), call->asked, call->tried);
     down_nodes_suspect(call, calls->cluster, is_refused);
 }
 
@@ -385,15 +385,21 @@ static bool is_avoided(const struct calls *calls, const struct caller *caller, n
 }
 
 /* The node for a retry or a hedge. It is marked as down only if all nodes are that the caller may use. */
-static node_id node_after(const struct calls *calls, struct caller *caller, node_id asked) {
+static node_id node_after(const struct calls *calls, struct call *call) {
+    struct caller *caller = call->caller;
+    const node_id asked = call->asked;
     down_nodes_reconnect(caller, calls->cluster);
     if (down_nodes_has(caller, asked)) {
         const node_id other = down_nodes_replace(caller, calls->cluster, asked);
-        return other != asked || caller->only_region != CONFIG_NO_REGION ? other : route_again(&caller->route, asked);
+        return other != asked || caller->only_region != CONFIG_NO_REGION
+                   ? other
+                   : route_again(&caller->route, asked, &call->tried);
     }
-    node_id next = route_again(&caller->route, asked);
-    for (uint32_t i = 1; i < caller->route.count && is_avoided(calls, caller, next); i++) {
-        next = route_again(&caller->route, next);
+    /* By distance, it first passes the nodes that it has not tried, and then all. */
+    const uint32_t most = (caller->route.distances != NULL ? 2 : 1) * caller->route.count;
+    node_id next = route_again(&caller->route, asked, &call->tried);
+    for (uint32_t i = 1; i < most && is_avoided(calls, caller, next); i++) {
+        next = route_again(&caller->route, next, &call->tried);
     }
     return next;
 }
@@ -414,7 +420,7 @@ static void try_again(struct calls *calls, uint32_t slot) {
     const bool may_be_lost =
         caller->policy->retries.nearest_again && call->reason == REASON_TIMEOUT && !down_nodes_has(caller, call->asked);
     if (!may_be_lost || !route_forgives_nearest(&caller->route, call->asked)) {
-        call->asked = node_after(calls, caller, call->asked);
+        call->asked = node_after(calls, call);
     }
     timer_arm(calls->world, &call->attempt, world_now(calls->world) + wait);
 }
@@ -427,7 +433,7 @@ static void hedge(struct calls *calls, uint32_t slot) {
     if (call->caller->route.count > 1 && limits_take_retry(call->caller->limits, policy)) {
         call->may_be_done = true;
         call->asked_before = call->asked;
-        call->asked = node_after(calls, call->caller, call->asked);
+        call->asked = node_after(calls, call);
         send_attempt(calls, slot);
     } else if (policy->retries.timeout != SIM_NEVER && policy->retries.timeout > policy->hedge) {
         timer_arm(calls->world, &call->attempt, world_now(calls->world) + policy->retries.timeout - policy->hedge);
@@ -486,7 +492,7 @@ void call_act(struct calls *calls, node_id endpoint, uint64_t name) {
 static void follow_redirect(struct calls *calls, uint32_t slot, const struct reply *reply) {
     struct call *call = calls->pool[slot];
     struct caller *caller = call->caller;
-    node_id next = route_redirect(&caller->route, call->asked, reply->hint);
+    node_id next = route_redirect(&caller->route, call->asked, reply->hint, &call->tried);
     if (next == NODE_NONE || ++call->hops > 2 * caller->route.count) {
         call->reason = REASON_NO_LEADER;
         try_again(calls, slot);
@@ -574,6 +580,7 @@ void call_begin(struct calls *calls, uint32_t slot, sim_time deadline, node_id f
     struct call *call = calls->pool[slot];
     struct caller *caller = call->caller;
     call->tries = 1;
+    call->tried = 0;
     call->hops = call->attempts = 0;
     call->may_be_done = call->is_probe = call->is_disconnected = false;
     call->failed = NODE_NONE;
@@ -583,6 +590,10 @@ void call_begin(struct calls *calls, uint32_t slot, sim_time deadline, node_id f
         route_return_to_library(&caller->route, calls->cluster);
         call->asked = route_first(&caller->route, routed_key(calls, call), world_key(calls->world, caller->route_key),
                                   caller->route_draws++);
+        if (caller->policy->writes_near > 0 && changes(call)) {
+            const node_id store = cluster_system(calls->cluster, caller->policy->writes_near - 1)->first_node;
+            call->asked = route_nearest_to(&caller->route, calls->cluster, store);
+        }
         down_nodes_reconnect(caller, calls->cluster);
         if (is_avoided(calls, caller, call->asked)) {
             call->asked = down_nodes_replace(caller, calls->cluster, call->asked);

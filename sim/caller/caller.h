@@ -79,6 +79,7 @@ struct call {
     uint8_t reason;              /* enum reply_reason, of the last attempt */
     node_id failed;              /* the first node that refused or did not reply; NODE_NONE: none */
     node_id asked, asked_before; /* asked_before: the first node of a hedged attempt, otherwise NODE_NONE */
+    uint64_t tried;              /* as in route.h */
     sim_time invoked;            /* set by the owner, if it needs it: the true time at which the call began */
     sim_time sent;               /* time of the last request */
     uint32_t next, previous;     /* neighbours in the list of the caller's calls, oldest first; UINT32_MAX ends it */

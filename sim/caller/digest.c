@@ -17,13 +17,16 @@ uint64_t call_digest(const struct call *call) {
                               (uint64_t)call->asked << 32 | call->asked_before,
                               (uint64_t)call_is_overtaken(call, call->sent) << 3 | (uint64_t)call->may_be_done << 2 |
                                   (uint64_t)timer_is_armed(&call->attempt) << 1 | timer_is_armed(&call->deadline)};
-    return hash_words(0, words, sizeof words / sizeof words[0]);
+    return hash_words(call->tried, words, sizeof words / sizeof words[0]);
 }
 
 uint64_t caller_digest(const struct calls *calls, const struct caller *caller) {
     uint64_t hash = hash_add(hash_mix(caller->route.preferred), caller->route.turn);
     if (caller->route.count / 2 > 1) { /* otherwise, it never skips a node */
         hash = hash_add(hash_add(hash, caller->route.silent), caller->route.skipped);
+    }
+    if (caller->route.silent_nodes != 0) {
+        hash = hash_add(hash, caller->route.silent_nodes);
     }
     for (uint32_t i = 0; caller->avoided_until != NULL && i < caller->route.count; i++) {
         hash = caller->avoided_until[i] != 0 ? hash_add(hash, i) : hash;

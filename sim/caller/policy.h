@@ -8,6 +8,8 @@
 
 enum route_kind { ROUTE_LEADER, ROUTE_NEAREST, ROUTE_RANDOM, ROUTE_STICKY, ROUTE_ROUND_ROBIN, ROUTE_KEY };
 
+enum { BY_DISTANCE_MOST_NODES = 64 }; /* a call has a bit for each node that it has tried */
+
 struct retries_config {
     uint32_t attempts;   /* in total; 1: no retry */
     struct dist backoff; /* wait before the second attempt */
@@ -37,6 +39,8 @@ struct call_policy {
     sim_time avoid_down;
     sim_time avoid_after; /* how long a node must be silent before it counts as down; may be SIM_NEVER */
     bool local_only;      /* the caller uses only the nodes of one region: that of its nearest node */
+    bool by_distance;     /* after a failure, regions and latencies choose the next node, and not its number */
+    uint32_t writes_near; /* 1 + the index of a system: writes begin at the node nearest to its first one; 0: none */
     struct breaker_config breaker;
     uint32_t pool;             /* maximum concurrent attempts; further ones wait; 0: no limit */
     bool cancels;              /* notifies nodes when their reply is no longer needed */

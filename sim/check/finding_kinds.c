@@ -270,6 +270,21 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
          .meaning = "The fault hit no node, message or disk, or it never began. So the run says nothing about it.",
          .advice = "Check its targets and its time. A fault on messages needs traffic while it lasts.",
          .is_alarm = true},
+    [FINDING_IDLE_CELEBRITIES] = {.name = "idle-celebrities",
+                                  .level = FINDING_WARNING,
+                                  .sentence =
+                                      "no celebrity has posted, so the largest fan-out was not tried; set \"posters\"",
+                                  .meaning = "The graph has \"celebrities\", but none of them was drawn as an author. "
+                                             "So pushing looks cheaper than it is.",
+                                  .advice = "Let popular users post more, with \"posters\": {\"zipf\": {\"exponent\": "
+                                            "1}} in the workload, or run for longer."},
+    [FINDING_NO_VERSION] =
+        {.name = "no-version",
+         .level = FINDING_NOTE,
+         .sentence = "the file has no \"version\"; version 2 would fill in other timeouts",
+         .meaning = "A file without \"version\" keeps the defaults of version 1, whose timeouts do not follow the "
+                    "round trips. Over regions, they can cause elections and failures without a fault.",
+         .advice = "Add \"version\": 2, or \"version\": 1 to keep the old defaults."},
     [FINDING_UNFINISHED_FAULT] =
         {.name = "unfinished-fault",
          .level = FINDING_WARNING,

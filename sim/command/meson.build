@@ -96,6 +96,7 @@ command_sources = [
   'report/report_findings.c',
   'report/report_guesses.c',
   'report/report_latency.c',
+  'report/report_medians.c',
   'report/report_moved.c',
   'report/report_pacelc.c',
   'report/report_pages.c',

@@ -19,15 +19,17 @@ static size_t count_regions(const struct scenario *scenario, const struct system
     return count > 0 ? count : 1;
 }
 
+bool lax_is_system(const struct scenario *scenario, const struct system_config *system) {
+    return system->model->allows_stale_reads != NULL &&
+           system->model->allows_stale_reads(system->params, system->nodes, count_regions(scenario, system));
+}
+
 bool lax_allows_stale_reads(const struct run *run, uint32_t system) {
     const struct scenario *scenario = run->scenario;
     bool *reached = memory_new(scenario->system_count, sizeof *reached), allows = false;
     cluster_reach(run->cluster, system, reached);
     for (uint32_t i = 0; i < scenario->system_count && !allows; i++) {
-        const struct system_config *it = &scenario->systems[i];
-        if (reached[i] && it->model->allows_stale_reads != NULL) {
-            allows = it->model->allows_stale_reads(it->params, it->nodes, count_regions(scenario, it));
-        }
+        allows = reached[i] && lax_is_system(scenario, &scenario->systems[i]);
     }
     free(reached);
     return allows;

@@ -7,6 +7,7 @@
 
 /* Whether the model of the system, or of one that holds its data, says so. */
 bool lax_allows_stale_reads(const struct run *run, uint32_t system);
+bool lax_is_system(const struct scenario *scenario, const struct system_config *system); /* its own model says so */
 
 /* For a result of linearizable that holds. It becomes inconclusive if the design allows stale reads, all delays are
  * constant, and no fault had an effect. */

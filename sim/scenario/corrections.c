@@ -3,6 +3,7 @@
 #include "sim/machine/fault_kind.h"
 #include "sim/scenario/like.h"
 #include "sim/scenario/model_traits.h"
+#include "sim/scenario/read/usual_feed.h"
 #include "sim/scenario/real_server.h"
 #include "sim/scenario/source.h"
 
@@ -37,6 +38,27 @@ static bool has_system(const struct scenario *scenario, const cJSON *root, const
             source_follow_path(json_get(json_get(root, "systems"), it->name), key, &is_stated);
         }
         if (is_stated && text_has_word(models, it->model->name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_usual_feed(const struct scenario *scenario, const cJSON *root) {
+    (void)root;
+    for (uint32_t i = 0; i < scenario->system_count && scenario->version.fills_systems; i++) {
+        if (usual_feed_has_added(scenario, i)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_placed_clients(const struct scenario *scenario, const cJSON *root) {
+    for (uint32_t i = 0; i < scenario->workload_count && scenario->version.fills_systems; i++) {
+        const struct workload_config *it = &scenario->workloads[i];
+        const cJSON *target = json_get(json_get(root, "systems"), scenario->systems[it->target].name);
+        if (it->client_regions != NULL && like_product(target) == NULL) {
             return true;
         }
     }
@@ -416,6 +438,18 @@ const struct correction corrections[] = {
      .now = "does not rewrite its database for a snapshot",
      .touches = has_database_snapshots,
      .figures = FIGURES_ALL},
+    {.revision = 7,
+     .name = "feed-layout",
+     .file = "has version 2, and a feed that names no stores",
+     .now = "sends posts to the region of the store's leader, and gives the store and the queue the usual disks",
+     .touches = has_usual_feed,
+     .undone_by = "`\"route\": \"nearest\"`, and a `disk.sync` of 0 for both"},
+    {.revision = 7,
+     .name = "next-node",
+     .file = "has version 2, and clients in regions without a `route`",
+     .now = "has clients that fail over by distance, and not by the order of `placement`",
+     .touches = has_placed_clients,
+     .undone_by = "`\"by_distance\": false`"},
 };
 const uint32_t correction_count = sizeof corrections / sizeof corrections[0];
 static_assert(sizeof corrections / sizeof corrections[0] <= 64, "a set of corrections has a bit for each row");

@@ -1,9 +1,11 @@
 #include "sim/scenario/designs.h"
 
+#include "sim/base/memory.h"
 #include "sim/format/json_rewrite.h"
 #include "sim/scenario/read/alias.h"
 #include "sim/scenario/read/usual_feed.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 /* ---- Settings ---- */
@@ -242,4 +244,47 @@ void designs_add_defaults(const struct scenario *scenario, const char *before, s
     if (own[0] != '\0' || shared[0] != '\0') {
         text_add(out, "%s%s%s%s", before, own, own[0] != '\0' && shared[0] != '\0' ? "; " : "", shared);
     }
+}
+
+/* ---- Differences ---- */
+
+/* Adds the values of `tree` for which `entry` has a key. */
+static void flatten(const cJSON *entry, const cJSON *tree, const char *prefix, const char *target, cJSON *values) {
+    for (const cJSON *it = entry->child; it != NULL; it = it->next) {
+        const cJSON *value = json_get(tree, it->string);
+        char *path = memory_format("%s%s%s", prefix, it->string, cJSON_IsObject(it) ? "." : "");
+        if (cJSON_IsObject(it)) {
+            const bool is_target = strcmp(prefix, "systems.") == 0 && target != NULL && strcmp(it->string, target) == 0;
+            flatten(it, value, is_target ? "" : path, target, values);
+        } else if (value != NULL) {
+            cJSON_AddItemToObject(values, path, cJSON_Duplicate(value, true));
+        }
+        free(path);
+    }
+}
+
+cJSON *designs_differences(const struct source *source) {
+    const cJSON *own = cJSON_GetArrayItem(source->designs, (int)source->design);
+    const char *target = target_name(source->tree);
+    cJSON *values = cJSON_CreateObject();
+    if (!cJSON_IsObject(own)) {
+        return values;
+    }
+    flatten(own, designs_is_system(own) ? designs_target(source->tree) : source->tree, "", target, values);
+    cJSON *shared = cJSON_Duplicate(values, true);
+    for (const cJSON *entry = source->designs->child; entry != NULL; entry = entry->next) {
+        cJSON *others = cJSON_CreateObject();
+        flatten(entry, entry, "", target, others);
+        for (const cJSON *it = values->child; it != NULL; it = it->next) {
+            if (!cJSON_Compare(it, json_get(others, it->string), true)) {
+                cJSON_DeleteItemFromObjectCaseSensitive(shared, it->string);
+            }
+        }
+        cJSON_Delete(others);
+    }
+    for (const cJSON *it = shared->child; it != NULL; it = it->next) {
+        cJSON_DeleteItemFromObjectCaseSensitive(values, it->string);
+    }
+    cJSON_Delete(shared);
+    return values;
 }

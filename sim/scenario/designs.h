@@ -21,6 +21,9 @@ bool designs_are_changed_by(const char *setting);
 
 /* Takes "designs" out of the tree, and applies the one that the options name. False: it added problems. */
 bool designs_choose(struct source *source, const struct scenario_options *options);
+/* The values that the chosen design states, and some other design does not: an object by path, such as "params.r". The
+ * paths of the target begin at that system. The values are those of the tree, so they follow --set. */
+cJSON *designs_differences(const struct source *source);
 
 const char *designs_chosen_name(const struct scenario *scenario); /* NULL: the file has no designs */
 /* Appends `before` and the words for all fair defaults that were filled in, if there are any. */

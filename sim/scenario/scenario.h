@@ -85,11 +85,13 @@ struct named_designs {
     /* What was filled in for a fair comparison, in words: for this design, and for all of them. "": nothing. */
     const char *own_defaults, *shared_defaults;
     const char *borrowed; /* the values that depend on other designs, in words; "": none */
-    /* JSON with the "systems" and the array of "workloads" before anything was filled in; "" for a draft. */
+    /* JSON with the "systems" and the array of "workloads" before anything was filled in, and the "differences" from
+     * the other designs (designs.h); "" for a draft. */
     const char *written;
-    bool fills_deadline; /* retries were filled in that last until a deadline of the scenario's own */
-    bool follows_driver; /* the route or the batch of a product's client library was filled in */
-    sim_time settled;    /* the warm-up that was filled in, or would have been without an early fault; 0: none was */
+    bool fills_deadline;   /* retries were filled in that last until a deadline of the scenario's own */
+    bool follows_driver;   /* the route or the batch of a product's client library was filled in */
+    bool has_old_timeouts; /* the file has no "version", and the newest one would fill in other timeouts */
+    sim_time settled;      /* the warm-up that was filled in, or would have been without an early fault; 0: none was */
 };
 
 /* ---- The whole scenario ---- */

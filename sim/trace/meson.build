@@ -3,6 +3,8 @@ sources = [
   'critical_path.c',
   'critical_paths.c',
   'design_spans.c',
+  'medians.c',
+  'path_terms.c',
   'sampling.c',
   'side_calls.c',
   'spans.c',
@@ -11,4 +13,4 @@ sources = [
 sources += ext_export
 export_lib = static_library('export', is_tuned ? run_command(join, sources, check: true).stdout().split('\n') : sources,
   c_args: small_args, include_directories: root_includes, dependencies: cjson)
-exports = declare_dependency(link_with: export_lib, dependencies: runs)
+exports = declare_dependency(link_with: export_lib, dependencies: accounts)

@@ -128,6 +128,9 @@ static uint64_t draw_normally(struct canvas *canvas, struct rect area, struct de
         const bool is_stale = choice->rows[i].periods[NORMAL_PERIOD].stale > 0;
         marks->notes[i] =
             is_stale ? phrase_of("%s stale", choice_stale(&choice->rows[i], NORMAL_PERIOD).text) : (struct phrase){""};
+        if (choice_needs_clocks(&choice->rows[i])) {
+            marks->notes[i] = phrase_of("needs accurate clocks");
+        }
     }
     const uint64_t numbered = design_marks_draw(&chart, marks);
     for (uint32_t i = 0; i < choice->row_count; i++) {
@@ -266,7 +269,13 @@ static double draw_findings(struct canvas *canvas, struct rect area, const struc
 static double draw_legend(struct canvas *canvas, struct rect area, const struct choice *choice, uint64_t numbered) {
     struct text words = {0};
     design_marks_add_names(choice, numbered, true, &words);
-    text_add(&words, "%sFilled: never stale. Purple: some reads were stale.%s", numbered != 0 ? ". " : "",
+    uint64_t with_clocks = 0; /* those that have no note for it */
+    for (uint32_t i = 0; i < choice->row_count; i++) {
+        with_clocks |= numbered & (uint64_t)choice_needs_clocks(&choice->rows[i]) << i;
+    }
+    const struct phrase condition = phrase_of(" (%s: if clocks are accurate)", best_numbers(choice, with_clocks).text);
+    text_add(&words, "%sFilled: never stale%s. Purple: some reads were stale.%s", numbered != 0 ? ". " : "",
+             with_clocks != 0 ? condition.text : "",
              best_ruled_out(choice) != 0 ? " Framed: ruled out by a finding." : "");
     const struct paragraph legend = {words.bytes, TYPE_AXIS, INK_FAINT, UINT32_MAX, true};
     const double height = paragraph_draw(canvas, area, legend);

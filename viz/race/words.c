@@ -1,6 +1,8 @@
 /* What the race says: answers, why they took that long, and faults. All of it comes from the recording. */
+#include "sim/account/design_facts.h"
 #include "sim/account/simulated.h"
 #include "sim/base/memory.h"
+#include "sim/trace/path_terms.h"
 #include "viz/race/race_internal.h"
 
 #include <stdlib.h>
@@ -174,54 +176,8 @@ struct answer race_answer(const struct race *race, const struct race_request *re
 
 /* ---- Why it took that long ---- */
 
-struct clause {
-    enum part part;
-    node_id one, other; /* for the network: the ends of its first message */
-    uint32_t messages;
-    sim_time time;
-};
-
-static int by_time(const void *left, const void *right) {
-    const struct clause *a = left, *b = right;
-    return a->time != b->time ? (a->time < b->time) - (a->time > b->time) : (int)a->part - (int)b->part;
-}
-
-static bool is_far(const struct race *race, uint32_t side, const struct clause *clause) {
-    return clause->part == PART_NETWORK &&
-           race->map->place_of[side][clause->one] != race->map->place_of[side][clause->other];
-}
-
-static bool is_same_clause(const struct race *race, uint32_t side, const struct clause *a, const struct clause *b) {
-    const uint8_t *place_of = race->map->place_of[side];
-    if (!is_far(race, side, a) || !is_far(race, side, b)) {
-        return a->part == b->part && is_far(race, side, a) == is_far(race, side, b);
-    }
-    const uint32_t nodes = race->sides[side].scenario->node_count;
-    if ((a->one >= nodes || a->other >= nodes) != (b->one >= nodes || b->other >= nodes)) {
-        return false; /* the user's own trip, and one between nodes */
-    }
-    return (1u << place_of[a->one] | 1u << place_of[a->other]) == (1u << place_of[b->one] | 1u << place_of[b->other]);
-}
-
-/* Sums the path by kind of wait, and the network by pair of places; the longest comes first. free() the result. */
-static struct clause *sum_path(const struct race *race, uint32_t side, const struct race_request *request,
-                               uint32_t *count) {
-    struct clause *clauses = memory_new(request->path.count, sizeof *clauses);
-    *count = 0;
-    for (const struct path_segment *it = request->path.items; it < request->path.items + request->path.count; it++) {
-        const struct clause clause = {it->part, it->node, it->peer, 0, 0};
-        uint32_t index = 0;
-        while (index < *count && !is_same_clause(race, side, &clauses[index], &clause)) {
-            index++;
-        }
-        if (index == *count) {
-            clauses[(*count)++] = clause;
-        }
-        clauses[index].messages++;
-        clauses[index].time += it->until - it->from;
-    }
-    qsort(clauses, *count, sizeof *clauses, by_time);
-    return clauses;
+static uint32_t place_in(const void *place_of, node_id endpoint) {
+    return ((const uint8_t *)place_of)[endpoint];
 }
 
 /* "the leader in Virginia", "Tokyo" */
@@ -239,20 +195,12 @@ static struct phrase end_words(const struct race *race, uint32_t side, const str
 }
 
 static struct phrase clause_words(const struct race *race, uint32_t side, const struct node_state *states,
-                                  const struct clause *clause) {
-    static const char *const waits[PART_COUNT] = {
-        [PART_CORE] = "a free core", [PART_SERVICE] = "processing",     [PART_NETWORK] = "the local network",
-        [PART_DISK] = "disks",       [PART_BATCH] = "earlier requests", [PART_LEADER] = "an election",
-        [PART_RETRY] = "a retry",    [PART_CONNECTION] = "a connection"};
+                                  const struct path_term *clause) {
     const struct phrase time = stopwatch_words(clause->time);
-    if (!is_far(race, side, clause)) {
-        return phrase_of("%s for %s", time.text, waits[clause->part]);
+    if (!clause->is_far) {
+        return phrase_of("%s for %s", time.text, path_term_wait(clause));
     }
-    const uint32_t trips = clause->messages / 2;
-    struct phrase what = trips == 1 ? phrase_of("a round trip") : phrase_of("%u round trips", trips);
-    if (clause->messages % 2 != 0) {
-        what = clause->messages == 1 ? phrase_of("a message") : phrase_of("%u messages", clause->messages);
-    }
+    const struct phrase what = path_term_trips(clause);
     return phrase_of("%s for %s from %s to %s", time.text, what.text, end_words(race, side, states, clause->one).text,
                      end_words(race, side, states, clause->other).text);
 }
@@ -261,11 +209,12 @@ static struct phrase clause_words(const struct race *race, uint32_t side, const 
 static struct phrase wait_words(const struct race *race, uint32_t side, const struct race_request *request) {
     struct node_state states[RACE_MOST_NODES];
     uint32_t count, told = 0;
-    struct clause *clauses = sum_path(race, side, request, &count);
+    const struct path_places map = {place_in, race->map->place_of[side], race->sides[side].scenario->node_count};
+    struct path_term *clauses = path_terms_of(&request->path, &map, &count);
     bool has_left = false;
     recording_states(race->sides[side].recording, request->ended, states);
     for (uint32_t i = 0; i < count; i++) {
-        has_left = has_left || is_far(race, side, &clauses[i]);
+        has_left = has_left || clauses[i].is_far;
         told += i < MOST_CLAUSES && clauses[i].time * 20 > request->ended - request->at; /* less than 5% is left out */
     }
     struct phrase list = {""};
@@ -452,8 +401,12 @@ static void tell_request(const struct race *race, uint32_t side, const struct ra
         *sentence = phrase_of("%s The %s %s.", stale_words(race, side, request).text, noun_of(request),
                               wait_words(race, side, request).text);
     } else {
+        const struct scenario *scenario = race->sides[side].scenario;
+        const bool needs_clocks = request->kind == OP_READ &&
+                                  freshness_needs_clocks(scenario, &scenario->systems[scenario->workloads[0].target]);
         *headline = phrase_of("%s %s in %s", who, deed_of(request).text, time.text);
-        *sentence = phrase_of("It %s.", wait_words(race, side, request).text);
+        *sentence = phrase_of("It %s.%s", wait_words(race, side, request).text,
+                              needs_clocks ? " Reads are never stale if clocks are accurate." : "");
     }
 }
 

@@ -130,6 +130,12 @@ void html_service(const struct choice *choice, struct text *out) {
         }
     }
     page_table_end(out);
+    struct text notes = {0};
+    choice_add_footnotes(choice, ". ", &notes);
+    if (notes.length > 0) {
+        page_paragraph(out, "faint", notes.bytes);
+    }
+    text_free(&notes);
     if (choice_has_fan_out(choice)) {
         add_fan_out(choice, out);
     }

@@ -88,15 +88,7 @@ static struct phrase clock_words(const struct scenario *scenario, const struct s
     if (trait_staleness_bound(scenario->systems, system) > 0) {
         return phrase_of("the bound on staleness holds only if clocks are accurate");
     }
-    if (!claimed_holds(scenario, "linearizable")) {
-        return (struct phrase){""};
-    }
-    bool has_leases = reads_under_lease(system);
-    for (uint32_t i = 0; i < system->use_count && system->model->home != NULL; i++) {
-        has_leases |=
-            system->uses[i].system != UINT32_MAX && reads_under_lease(&scenario->systems[system->uses[i].system]);
-    }
-    return phrase_of("%s", has_leases || orders_by_clocks(system) ? "inaccurate clocks can make reads stale" : "");
+    return phrase_of("%s", freshness_needs_clocks(scenario, system) ? "inaccurate clocks can make reads stale" : "");
 }
 
 static void add_dependencies(struct findings *findings, const struct scenario *scenario,

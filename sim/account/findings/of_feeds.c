@@ -2,6 +2,7 @@
 #include "sim/account/findings/detectors.h"
 
 #include "sim/account/feed_facts.h"
+#include "sim/load/judged.h"
 #include "sim/measure/systems/pending_items.h"
 #include "sim/scenario/model_traits.h"
 #include "sim/scenario/regions.h"
@@ -69,12 +70,28 @@ static void add_doubled_pushes(struct findings *findings, const struct run *run,
     }
 }
 
+/* Celebrities are the first users. Even a sampled history has all posts. */
+static void add_idle_celebrities(struct findings *findings, const struct run *run) {
+    const struct history *history = load_judged(run->load);
+    const uint32_t celebrities = run->scenario->graph.celebrity_count;
+    for (uint32_t i = 0; i < history->count; i++) {
+        const struct operation *it = &history->operations[i];
+        if (it->kind == OP_POST && it->key <= celebrities && it->invoked >= run->scenario->warmup) {
+            return;
+        }
+    }
+    if (celebrities > 0 && measures_has_kind(run->measures, OP_POST)) {
+        findings_add(findings, &(struct run_finding){.kind = FINDING_IDLE_CELEBRITIES});
+    }
+}
+
 void detect_feeds(const struct inquiry *inquiry, struct findings *findings) {
     const struct scenario *scenario = inquiry->run->scenario;
     for (uint32_t i = 0; i < scenario->system_count; i++) {
         if (system_is_feed(&scenario->systems[i])) {
             add_single_points(findings, scenario, &scenario->systems[i]);
             add_idle_cap(findings, scenario, i);
+            add_idle_celebrities(findings, inquiry->run);
             add_doubled_pushes(findings, inquiry->run, i);
         }
     }

@@ -138,6 +138,9 @@ void detect_scenario(const struct inquiry *inquiry, struct findings *findings) {
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
         add_unplaced_clients(findings, run, &scenario->workloads[i]);
     }
+    if (scenario->designs.has_old_timeouts) {
+        findings_add(findings, &(struct run_finding){.kind = FINDING_NO_VERSION});
+    }
     if (regions_are_estimated(&scenario->network)) {
         findings_add(findings, &(struct run_finding){.kind = FINDING_ESTIMATED_RTT});
     }

@@ -23,8 +23,11 @@ static const struct {
      "Below a share of stale reads: the age of the oldest write that a read missed. Below a stop: that of the worst "
      "seed, if it is at least 0.5 s and twice the median."},
     {"only after", "", "Reads are stale only in the recovery, after the fault has ended."},
-    {"never", "", "No read can be stale: the model guarantees linearizable reads under these faults."},
-    {"none seen", "", "These runs had no stale read, but the model does not guarantee that."},
+    {"never", "",
+     "No read can be stale: the model guarantees linearizable reads under these faults. With †, that needs accurate "
+     "clocks: at the nodes for leases, or where writes get their timestamps."},
+    {"none seen", "",
+     "These runs had no stale read, but the model does not guarantee that. A line below the table says why."},
     {"stop", "failover",
      "The longest time in which no read, or no write, of some region succeeds, although one would have succeeded "
      "without the fault. A region that is not served at all is left out, if others are served. After the loss of a "

@@ -74,6 +74,7 @@ static bool says_what_to_change(enum finding_kind kind) {
     case FINDING_SPARED_CLIENTS:
     case FINDING_SUCCESSES_ONLY:
     case FINDING_ADVICE:
+    case FINDING_NO_VERSION:
     case FINDING_PRODUCT_DIFFERS:
     case FINDING_VERSION_DIFFERS:
     case FINDING_STORED: /* it has no name of its own */

@@ -161,6 +161,16 @@ static void print_fan_out(const struct choice *choice, FILE *to) {
 
 /* ---- Tables ---- */
 
+static void print_footnotes(const struct choice *choice, FILE *to) {
+    struct text notes = {0};
+    choice_add_footnotes(choice, "\n", &notes);
+    if (notes.length > 0) {
+        fprintf(to, "  ");
+        report_wrapped(to, notes.bytes, 2, 2);
+    }
+    text_free(&notes);
+}
+
 void report_service(const struct choice *choice, FILE *to) {
     struct table table = {.align = "llr"};
     table_cell(&table, "median/p99");
@@ -176,6 +186,7 @@ void report_service(const struct choice *choice, FILE *to) {
     }
     fprintf(to, "\n");
     table_print(&table, 2, to);
+    print_footnotes(choice, to);
     print_fan_out(choice, to);
 }
 
@@ -199,6 +210,7 @@ void report_period(const struct choice *choice, uint32_t period, FILE *to) {
     }
     table_print(&table, 2, to);
     if (period == NORMAL_PERIOD) {
+        print_footnotes(choice, to);
         print_fan_out(choice, to);
     }
 }

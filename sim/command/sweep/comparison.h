@@ -6,6 +6,7 @@
 #include "sim/command/sweep/sweeping.h"
 #include "sim/study/choice/choice.h"
 #include "sim/study/sweep/compare.h"
+#include "sim/trace/medians.h"
 
 enum { COMPARISON_DESIGNS = DESIGNS_MOST, COMPARISON_SUBJECTS = 6, COMPARISON_OBJECTIVES = 128 };
 
@@ -42,6 +43,7 @@ struct comparison {
     const char *const *objectives;
     uint32_t objective_count;
     const char *shared_objectives[COMPARISON_OBJECTIVES]; /* after the runs, `objectives` points here */
+    struct medians medians[COMPARISON_DESIGNS];           /* only with --critical-path */
     const char *window;
     const char *report; /* path of the page; or NULL */
     struct text again;  /* the command as it was given */

@@ -1,5 +1,6 @@
 /* spacelike validate: reads scenarios without running them. */
 #include "sim/base/memory.h"
+#include "sim/check/finding_kinds.h"
 #include "sim/command/base/additions.h"
 #include "sim/command/base/paths.h"
 #include "sim/command/report/report_advice.h"
@@ -109,6 +110,9 @@ static bool validate(const char *path, const struct scenario_options *reading, s
     }
     if (is_valid && json == NULL) {
         describe(scenario);
+    }
+    if (is_valid && json == NULL && scenario->designs.has_old_timeouts) {
+        printf("note: %s\n", finding_kinds[FINDING_NO_VERSION].sentence);
     }
     if (is_valid) {
         report_vain_retries(scenario, json != NULL ? stderr : stdout);

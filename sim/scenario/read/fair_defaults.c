@@ -546,6 +546,17 @@ static void decide_avoiding(const struct facts *facts, const cJSON *workload, cJ
     }
 }
 
+/* Otherwise the order of "placement" would decide how long a failover takes. */
+static void decide_next_node(const struct facts *facts, const cJSON *workload, cJSON *added) {
+    const bool is_open =
+        json_get(workload, "route") == NULL && json_get(workload, "by_distance") == NULL && facts->product == NULL;
+    const bool fits = cJSON_IsObject(json_get(workload, "clients")) &&
+                      count_of(json_get(facts->system, "nodes")) <= BY_DISTANCE_MOST_NODES;
+    if (is_open && fits && facts->version->fills_systems && correction_applies(facts->root, "next-node")) {
+        cJSON_AddTrueToObject(added, "by_distance");
+    }
+}
+
 static void decide_batch(const struct facts *facts, const cJSON *workload, cJSON *added, struct text *own) {
     const struct product_driver *driver = facts->product != NULL ? facts->product->driver : NULL;
     const char *kind = cJSON_GetStringValue(json_get(workload, "kind"));
@@ -597,6 +608,7 @@ static cJSON *decide_clients(const struct facts *facts, const cJSON *workload, s
         text_add(next_clause(own), "clients ask the nearest node");
     }
     decide_avoiding(facts, workload, added, own);
+    decide_next_node(facts, workload, added);
     decide_batch(facts, workload, added, own);
     sim_time deadline = ATTEMPTS * facts->timeout < SIM_SECOND ? SIM_SECOND : ATTEMPTS * facts->timeout;
     const bool has_library = read_delivery_timeout(facts, &deadline);
@@ -1008,6 +1020,7 @@ static const char *keep_written(struct reader *reader) {
          load = designs_next_workload(root, load)) {
         cJSON_AddItemToArray(workloads, cJSON_Duplicate(load, true));
     }
+    cJSON_AddItemToObject(written, "differences", designs_differences(reader->source));
     char *text = cJSON_PrintUnformatted(written);
     const char *kept = arena_text(reader->arena, text != NULL ? text : "");
     cJSON_free(text);
@@ -1015,11 +1028,32 @@ static const char *keep_written(struct reader *reader) {
     return kept;
 }
 
+/* For a file that gets no defaults: whether these would change the timeouts of its target, or its clients' deadline. */
+static bool would_get_timeouts(const struct reader *reader) {
+    const cJSON *root = reader->source->tree, *target = designs_target(root), *load = designs_next_workload(root, NULL);
+    if (target == NULL || reader->source->problems.count > 0) {
+        return false;
+    }
+    cJSON *system = cJSON_Duplicate(target, true);
+    const struct facts facts = read_facts(reader, target->string, system);
+    bool differs = load != NULL && json_get(load, "deadline") == NULL && ATTEMPTS * facts.timeout > SIM_SECOND;
+    if (facts.traits.model != NULL) {
+        differs |= open_of_kind(&facts, TRAIT_ELECTION_TIMEOUT) != NULL;
+        differs |= open_of_kind(&facts, TRAIT_TIMEOUT) != NULL;
+    }
+    cJSON_Delete(facts.whole);
+    cJSON_Delete(system);
+    return differs;
+}
+
 bool fair_defaults_fill(struct reader *reader) {
     struct scenario *scenario = reader->scenario;
     scenario->designs.own_defaults = scenario->designs.shared_defaults = scenario->designs.borrowed = "";
     scenario->designs.written = reader->options->is_draft ? "" : keep_written(reader);
     if (reader->source->designs == NULL && !scenario->version.fills_systems) {
+        scenario->designs.has_old_timeouts = !reader->options->is_draft &&
+                                             json_get(reader->source->tree, "version") == NULL &&
+                                             would_get_timeouts(reader);
         return false;
     }
     const bool has_system = list_names(reader) || scenario->version.fills_systems;

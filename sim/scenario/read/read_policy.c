@@ -152,6 +152,12 @@ static const struct field policy_fields[] = {
      .offset = offsetof(struct call_policy, local_only),
      .meaning = "The caller uses only the nodes in the region of its nearest node, even if they are all down. Default: "
                 "as the driver of the product in \"like\", otherwise false"},
+    {.name = "by_distance",
+     .type = FIELD_FLAG,
+     .offset = offsetof(struct call_policy, by_distance),
+     .meaning = "After a failure, the caller tries the other nodes of its own region, and then the nearest region that "
+                "it has not tried. false: the node with the next number. Default: true in version 2, for clients in "
+                "regions that have no \"route\" and call no product"},
     {.name = "breaker",
      .type = FIELD_OBJECT,
      .object = &breaker_type,
@@ -252,6 +258,9 @@ void read_route(struct reader *reader, const cJSON *item, uint32_t target, bool 
         warn_of_no_effect(reader, json_get(item, "local_only"),
                           "\"local_only\" has no effect; it needs a caller in a region, and a route other than "
                           "\"leader\" and \"key\"");
+    }
+    if (policy->by_distance && system != NULL && system->nodes > BY_DISTANCE_MOST_NODES) {
+        warn_of_no_effect(reader, json_get(item, "by_distance"), "\"by_distance\" has no effect with over 64 nodes");
     }
     if (system != NULL) {
         follow_driver(reader, item, system->name, policy);

@@ -3,6 +3,7 @@
 #include "sim/scenario/model_traits.h"
 #include "sim/scenario/read/homes.h"
 #include "sim/scenario/read/reader.h"
+#include "sim/scenario/read/usual_feed.h"
 
 #include <ctype.h>
 #include <inttypes.h>
@@ -599,6 +600,9 @@ static void read_workload(struct reader *reader, cJSON *item, struct workload_co
         check_judged(reader, item, workload);
     }
     read_route(reader, item, workload->target, workload->client_regions != NULL, &workload->policy);
+    if (json_get(item, "route") == NULL && reader->source->problems.count == 0) {
+        usual_feed_route_posts(reader->source->tree, reader->scenario, workload);
+    }
     read_late_replies(reader, item, false, &workload->policy);
     if (json_get(item, "limit") != NULL) {
         size_t mark = reader_enter(reader, "limit");

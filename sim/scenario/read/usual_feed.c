@@ -1,6 +1,7 @@
 #include "sim/scenario/read/usual_feed.h"
 
 #include "sim/base/memory.h"
+#include "sim/scenario/corrections.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -157,7 +158,21 @@ static void add_times_of_machine(cJSON *systems, const cJSON *feed) {
     free(name);
 }
 
+static bool is_own(const cJSON *systems, const cJSON *feed, const char *ending) {
+    char *name = memory_format("%s-%s", feed->string, ending);
+    const bool is_it = has_model(member(systems, name));
+    free(name);
+    return is_it;
+}
+
+static void add_disk(const cJSON *root, cJSON *system, const struct scenario_version *version) {
+    if (version->fills_systems && correction_applies(root, "feed-layout")) {
+        fill(fill(system, "disk", cJSON_CreateObject(), 0), "sync", cJSON_Parse(version->disk_sync), 0);
+    }
+}
+
 static void complete_feed(cJSON *root, cJSON *systems, cJSON *feed, const struct scenario *scenario) {
+    const bool has_own_store = is_own(systems, feed, "store"), has_own_queue = is_own(systems, feed, "queue");
     if (scenario->machine.is_stated) {
         add_times_of_machine(systems, feed);
     }
@@ -165,6 +180,12 @@ static void complete_feed(cJSON *root, cJSON *systems, cJSON *feed, const struct
         scenario->version.feeds_read_locally ? add_replicated_store(systems, feed, &scenario->network) : NULL;
     const char *store = replicated != NULL ? replicated : add_system(systems, feed, "store", usual_store);
     const char *queue = add_system(systems, feed, "queue", usual_queue);
+    if (!has_own_store) {
+        add_disk(root, member(systems, store), &scenario->version);
+    }
+    if (!has_own_queue) {
+        add_disk(root, member(systems, queue), &scenario->version);
+    }
     if (scenario->version.feeds_extend_jobs && has_text(member(systems, queue), "model", "queue")) {
         fill(feed, "params", cJSON_Parse(extending_params), 1);
     }
@@ -195,6 +216,26 @@ void usual_feed_write_out(cJSON *root, const struct scenario *scenario) {
 
 static bool is_added_name(const char *name, const char *feed) {
     return strncmp(name, feed, strlen(feed)) == 0 && text_has_word("-store -queue", name + strlen(feed));
+}
+
+void usual_feed_route_posts(const cJSON *root, const struct scenario *scenario, struct workload_config *workload) {
+    if (workload->kind != WORKLOAD_FEED || workload->policy.route != ROUTE_NEAREST ||
+        !scenario->version.feeds_read_locally || !correction_applies(root, "feed-layout")) {
+        return;
+    }
+    const struct system_config *feed = &scenario->systems[workload->target];
+    for (const struct use_config *use = feed->uses; use != NULL && use < feed->uses + feed->use_count; use++) {
+        if (use->system == UINT32_MAX || strcmp(use->name, "posts") != 0) {
+            continue;
+        }
+        const struct system_config *store = &scenario->systems[use->system];
+        const bool has_fixed_leader =
+            has_text(member(member(member(root, "systems"), store->name), "params"), "failover", "never");
+        if (has_fixed_leader && is_added_name(store->name, feed->name) && store->regions != NULL &&
+            store->regions[0] != CONFIG_NO_REGION) {
+            workload->policy.writes_near = 1 + use->system;
+        }
+    }
 }
 
 const char *usual_feed_alone(const cJSON *systems) {

@@ -8,6 +8,9 @@
 #include "sim/scenario/scenario.h"
 
 void usual_feed_write_out(cJSON *root, const struct scenario *scenario); /* whose network has been read */
+/* For a workload whose route is filled in. A post needs three calls to the store's leader and the queue, so its client
+ * sends it to a node beside them. */
+void usual_feed_route_posts(const cJSON *root, const struct scenario *scenario, struct workload_config *workload);
 /* The name of the feed, if `systems` has nothing but that, its NAME-store and its NAME-queue; else NULL. */
 const char *usual_feed_alone(const cJSON *systems);
 bool usual_feed_has_added(const struct scenario *scenario, uint32_t system); /* it is NAME-store or NAME-queue */

@@ -232,6 +232,9 @@ struct choice_row *choice_add_row(struct choice *choice, const char *name, const
     choice->is_estimated = choice->is_estimated || regions_are_estimated(&scenario->network);
     row->name = visible_name(name);
     row->is_never_stale = claimed_holds(scenario, "linearizable") && choice_meets_conditions(scenario, "linearizable");
+    if (!row->is_never_stale && scenario->workload_count > 0) {
+        row->stale_reason = stale_reason_of(scenario);
+    }
     row->defaults = phrase_of("%s", designs->own_defaults);
     row->kind = simulated_kind(scenario);
     row->simulated = visible_name(simulated_design(scenario).text); /* it may name another design */
@@ -504,6 +507,16 @@ static uint32_t take_released_text(const struct choice_row *row, enum finding_ki
     return (uint32_t)finding->runs;
 }
 
+/* The figures of fan-out are those of most runs, so a few runs without a celebrity's post hide nothing. */
+static void drop_rare_idleness(struct findings *pool) {
+    const struct run_finding *idle = findings_find(pool, FINDING_IDLE_CELEBRITIES);
+    if (idle != NULL && 2 * idle->runs < pool->runs) {
+        const size_t at = (size_t)(idle - pool->items);
+        pool->count--;
+        memmove(&pool->items[at], idle + 1, (pool->count - at) * sizeof *idle);
+    }
+}
+
 static void pool_verdicts(struct choice_row *row) {
     struct pacelc_evidence evidence = {0};
     row->failed_runs = row->covered_loss_runs = row->doubted_loss_runs = 0;
@@ -523,6 +536,7 @@ static void pool_verdicts(struct choice_row *row) {
             row->failure = figures->failure;
         }
     }
+    drop_rare_idleness(&row->findings);
     row->excused_runs = take_released_text(row, FINDING_EXCUSED, &row->excused);
     take_released_text(row, FINDING_PRODUCT_DIFFERS, &row->gaps);
     if (findings_find(&row->findings, FINDING_FAILS_WITHOUT_FAULT) != NULL) {

@@ -56,6 +56,7 @@ struct choice_row {
     struct phrase decisive;                 /* the part of `simulated` with its model's parameters */
     struct phrase duties;                   /* about its witnesses, stale reads, or homes' learners; "": it has none */
     struct phrase data_places;  /* where a feed's stores and queues are; "": it is none, or they have no regions */
+    struct phrase stale_reason; /* why a read can be stale, if `is_never_stale` is false; "": a stored table lacks it */
     double threshold;           /* of a hybrid feed; else 0 */
     struct phrase fatal_places; /* "Ireland": half of its voters or more are there; "": it has no such place */
     double staleness_bound_s;   /* 0: it promises none */

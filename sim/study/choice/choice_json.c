@@ -74,6 +74,7 @@ static const struct member of_row[] = {
     {"cost_per_million_ops", MEMBER_AMOUNT, OF_ROW(cost)},
     {"decisive", MEMBER_TEXT, OF_ROW(decisive)},
     {"never_stale", MEMBER_FLAG, OF_ROW(is_never_stale)},
+    {"stale_reason", MEMBER_TEXT, OF_ROW(stale_reason)},
     {"claims_linearizable", MEMBER_FLAG, OF_ROW(claims_linearizable)},
     {"needs_clocks", MEMBER_FLAG, OF_ROW(needs_clocks)},
     {"read_leases", MEMBER_FLAG, OF_ROW(has_holders)},

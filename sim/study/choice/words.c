@@ -1,5 +1,6 @@
 #include "sim/study/choice/words.h"
 
+#include "sim/study/choice/best.h"
 #include "sim/study/choice/fan_out_rows.h"
 
 #include <assert.h>
@@ -390,6 +391,35 @@ bool choice_is_never_stale(const struct choice_row *row) {
     return row->is_never_stale && row->claims_linearizable && !was_ever_stale(row);
 }
 
+bool choice_needs_clocks(const struct choice_row *row) {
+    return choice_is_never_stale(row) && (row->needs_clocks || row->orders_by_clocks);
+}
+
+/* "": the row has no "none seen" that needs a reason. */
+static const char *unseen_reason(const struct choice_row *row) {
+    return row->runs > 0 && row->periods[NORMAL_PERIOD].stale == 0 ? row->stale_reason.text : "";
+}
+
+void choice_add_footnotes(const struct choice *choice, const char *joint, struct text *out) {
+    for (uint32_t i = 0; i < choice->row_count && choice_has_staleness(choice); i++) {
+        if (choice_needs_clocks(&choice->rows[i])) {
+            text_add(out, CLOCKS_MARK " if clocks are accurate%s", joint);
+            break;
+        }
+    }
+    for (uint32_t i = 0; i < choice->row_count; i++) {
+        const char *reason = unseen_reason(&choice->rows[i]);
+        uint64_t designs = 0;
+        for (uint32_t other = 0; other < choice->row_count; other++) {
+            designs |= (uint64_t)(strcmp(unseen_reason(&choice->rows[other]), reason) == 0) << other;
+        }
+        if (reason[0] != '\0' && (uint32_t)__builtin_ctzll(designs) == i) {
+            const struct phrase which = phrase_of(" in %s", best_numbers(choice, designs).text);
+            text_add(out, "Stale reads are possible%s: %s%s", choice->row_count > 1 ? which.text : "", reason, joint);
+        }
+    }
+}
+
 /* The interval of two or three seeds is very wide, but twice the time is no tie. */
 bool choice_is_faster(const struct row_cell *one, const struct row_cell *other) {
     const double least_share = 0.02, noise_s = sqrt(one->noise_s * one->noise_s + other->noise_s * other->noise_s);
@@ -405,7 +435,8 @@ struct phrase choice_stale(const struct choice_row *row, uint32_t period) {
     if (isnan(stale) || stale > 0) {
         return isnan(stale) ? phrase_of("-") : stale < 0.001 || stale > 0.9 ? brief_share(stale) : phrase_share(stale);
     }
-    return phrase_of("%s", choice_is_never_stale(row) ? "never" : "none seen");
+    return phrase_of("%s%s", choice_is_never_stale(row) ? "never" : "none seen",
+                     choice_needs_clocks(row) ? CLOCKS_MARK : "");
 }
 
 struct phrase choice_oldest(const struct choice_row *row, uint32_t period) {

@@ -1,6 +1,7 @@
 #include "sim/ext/exports/command/run_exports.h"
 
 #include "sim/base/memory.h"
+#include "sim/command/report/report_medians.h"
 #include "sim/ext/exports/command/operators.h"
 #include "sim/ext/exports/command/report_critical_path.h"
 #include "sim/ext/exports/command/report_detection.h"
@@ -17,6 +18,7 @@ struct run_export {
     struct operators operators;
     struct staging *staging; /* only with `faults_as` */
     struct where where;
+    struct medians medians;
     struct telemetry_report seen;
     struct sampled sampled;
 };
@@ -69,6 +71,8 @@ static void conclude_exports(void *state, const struct run *run, struct json_wri
     if (exports->has_critical_path) {
         exports->where = where_of(run);
         where_json(&exports->where, summary);
+        exports->medians = medians_of(run);
+        medians_put(&exports->medians, summary);
     }
     if (exports->operators.slow > 0) {
         exports->seen = operators_telemetry(&exports->operators, run);
@@ -82,6 +86,7 @@ static void conclude_exports(void *state, const struct run *run, struct json_wri
 static void report_exports(const void *state, const struct report_style *style, FILE *to) {
     const struct run_export *exports = state;
     if (exports->has_critical_path) {
+        report_medians(&exports->medians, NULL, to);
         report_where(&exports->where, style, to);
     }
     if (exports->operators.slow > 0) {
@@ -117,6 +122,7 @@ static void close_exports(void *state) {
     struct run_export *exports = state;
     staging_free(exports->staging);
     free(exports->where.rows);
+    medians_free(&exports->medians);
     sampled_free(&exports->sampled);
     free(exports);
 }
@@ -140,7 +146,7 @@ static const struct option_row export_rows[] = {
     {.name = "--critical-path",
      .alias = "--where",
      .heading = "Where time goes",
-     .help = "show what the slowest 1% of the operations waited for: a core, the network, a disk, ..."},
+     .help = "explain each median as round trips and waits, and show what the slowest 1% waited for"},
     {ROW_FILE("--traces", PATH_RESULT),
      .help = "write traces of operations: OTLP JSON for Jaeger or Tempo; or trace events for ui.perfetto.dev, if the "
              "name contains \"perfetto\" or \"chrome\""},
