@@ -163,7 +163,21 @@ static bool check_entries(struct source *source) {
     return source->problems.count == before;
 }
 
-static cJSON *find_entry(struct source *source, const char *name) {
+/* "Raft" also names the first design that begins with "Raft,". */
+static const char *whole_name(const cJSON *designs, const char *name) {
+    if (name == NULL || json_get(designs, name) != NULL) {
+        return name;
+    }
+    for (const cJSON *entry = designs->child; entry != NULL; entry = entry->next) {
+        if (strncmp(entry->string, name, strlen(name)) == 0 && entry->string[strlen(name)] == ',') {
+            return entry->string;
+        }
+    }
+    return name;
+}
+
+static cJSON *find_entry(struct source *source, const char *wanted) {
+    const char *name = whole_name(source->designs, wanted);
     struct text names = {0};
     cJSON *entry = source->designs->child;
     for (; entry != NULL && name != NULL && strcmp(entry->string, name) != 0; entry = entry->next) {
