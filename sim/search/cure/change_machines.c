@@ -270,7 +270,7 @@ void changes_add_machines(struct changes *changes, const struct scenario *scenar
     const struct system_config *config = &scenario->systems[system];
     struct building building = {.changes = changes, .scenario = scenario, .index = system, .system = config};
     const bool needs_cores = dist_mean(&config->service) > 0 || config->has_request_service ||
-                             config->has_key_service || config->type_services != NULL;
+                             config->has_key_service || config->has_costs || config->type_services != NULL;
     if (find_sites(&building)) {
         add_moves(&building);
         add_nodes(&building);

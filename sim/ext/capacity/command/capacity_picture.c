@@ -61,7 +61,8 @@ enum exit_status capacity_write_pictures(const struct invocation *line, const st
     enum { WIDTH = 1280, HEIGHT = 800, MARGIN = 22 };
     const double scale = 1.25;
     struct measured *measured = memory_new(1, sizeof *measured);
-    struct phrase title = phrase_of("%s: latency against load", found->designs->count > 1 ? "Designs" : found->scenarios[0]->title);
+    struct phrase title =
+        phrase_of("%s: latency against load", found->designs->count > 1 ? "Designs" : found->scenarios[0]->title);
     bool is_good = measure(measured, found);
     progress_clear();
     if (!is_good) {

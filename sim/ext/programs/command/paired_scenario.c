@@ -95,6 +95,9 @@ static void split_system(const struct scenario *given, const struct real_product
             cJSON_AddItemToArray(modelled, cJSON_DetachItemViaPointer(system, it));
         }
     }
+    if (given->machine.is_stated) {
+        text_add(&pair->differences, "machine: a real server gets its port, but takes no processor time\n");
+    }
     if (json_get(json_get(system, "disk"), "read") != NULL) {
         text_add(&pair->differences, "disk.read: a real server reads its files in no time\n");
     }
