@@ -191,6 +191,7 @@ test('ext-programs-real_collapse', find_program('programs/real_collapse'), args:
 
 # Every scenario meets its expectations: with its own seed, and with twenty seeds in the full suite.
 test('ext-scenarios', find_program('../runs/own_seeds'), args: [spacelike, 'extensions'], protocol: 'tap', suite: 'quick', priority: 15)
+test('ext-capacity-designs', find_program('capacity/designs'), args: spacelike, protocol: 'tap', suite: 'strict')
 test('ext-capacity', find_program('capacity/capacity'), args: spacelike, protocol: 'tap', suite: 'strict')
 fuzz_service = executable('fuzz_service', ['fuzz/fuzz_service.c', '../fuzz/mutate.c'], dependencies: [simulator, models])
 every_step = files('../data/service/everything.json')
@@ -204,7 +205,7 @@ fuzz_measured = executable('fuzz_measured', ['fuzz/fuzz_measured.c', '../fuzz/mu
 measurements = []
 foreach name : ['learned/jaeger.json', 'learned/otlp.json', 'learned/own-lines.json', 'measured/k6.csv', 'measured/k6.json',
                 'measured/latencies.hlog', 'measured/percentiles.hgrm', 'measured/prometheus-buckets.json',
-                'measured/prometheus-quantiles.json', 'measured/table.csv', 'measured/wrk.txt', 'measured/hey.csv',
+                'measured/etcd-metrics.txt', 'measured/prometheus-quantiles.json', 'measured/table.csv', 'measured/wrk.txt', 'measured/hey.csv',
                 'measured/hey.txt', 'measured/k6-failures.json', 'measured/k6-summary.json', 'measured/k6-handle-summary.json',
                 'measured/prometheus-restart.json', 'measured/prometheus-rate.json', 'measured/wrk-failures.txt',
                 'learned/sdk-otlp.jsonl', 'learned/sdk-zipkin.json', 'learned/zipkin-shared.json']

@@ -55,6 +55,11 @@ static struct strain find_strain(const struct inquiry *inquiry, uint32_t index, 
             keep_greater(&greatest, (struct strain){work_time(work, costs) / core_time, "cores", node});
             keep_greater(&greatest, (struct strain){work_log_time(work, costs) / SIM_SECOND, "log", node});
         }
+        if (is_ideal && !is_feed_store && system->is_replicated && system->has_request_service) {
+            /* A time for requests says that the system's own cores are meant. The free work would need them too. */
+            const double free_time = counts[WORK_MESSAGES] * (double)costs->message + work_log_time(work, costs);
+            keep_greater(&greatest, (struct strain){free_time / system->cores / SIM_SECOND, "cores", node});
+        }
         if (has_ideal_port(scenario, system)) {
             const double bits = 8 * fmax(counts[WORK_BYTES_IN], counts[WORK_BYTES_OUT]);
             keep_greater(&greatest, (struct strain){bits / typical_machine.bits_per_second, "port", node});
@@ -102,7 +107,7 @@ void detect_machine(const struct inquiry *inquiry, struct findings *findings) {
         if (words.text[0] != '\0') {
             findings_add_detail(
                 findings, FINDING_IDEAL_MACHINE, system->name,
-                phrase_of("on a typical machine, %s. Here that work is free: --set machine=typical", words.text));
+                phrase_of("at typical costs, %s. Here that work is free: --set machine=typical", words.text));
         }
     }
 }

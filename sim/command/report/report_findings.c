@@ -67,6 +67,9 @@ static bool says_what_to_change(enum finding_kind kind) {
     switch (kind) {
     case FINDING_FULL:
     case FINDING_SLOW_SYNCS:
+    case FINDING_REORDERING:
+    case FINDING_LIGHT_COPY:
+    case FINDING_NO_CONGESTION:
     case FINDING_LATE_FAULT:
     case FINDING_FEW_REQUESTS:
     case FINDING_SHORT_TIMEOUT:

@@ -18,11 +18,13 @@ static const struct field machine_fields[] = {
      .type = FIELD_BANDWIDTH,
      .offset = offsetof(struct machine_config, bits_per_second),
      .meaning = "Bandwidth of each node's port, per direction. Default: as in \"network\", or else 10 Gbit/s"},
-    COST(read, "a client's read, with its reply"),
-    COST(write, "a client's write, with its reply"),
-    COST(message, "sending a message to a peer, and again for receiving it"),
-    COST(entry, "each entry of its log, on every replica. Work on one log is serial"),
-    COST(kilobyte, "each 1,000 bytes of its log, likewise"),
+    COST(read, "a client's read, with its reply. Default: 154us. All five defaults fit etcd. Other software can differ "
+               "severalfold, so scale them to a benchmark of your own (docs/concepts/machine.md)"),
+    COST(write, "a client's write, with its reply. Default: 140us"),
+    COST(message,
+         "sending a message to a peer, and again for receiving it. Default: 30us; published figures allow 5 to 60"),
+    COST(entry, "each entry of its log, on every replica. Work on one log is serial. Default: 20us"),
+    COST(kilobyte, "each 1,000 bytes of its log, likewise. Default: 7.5us"),
     {.name = NULL}};
 
 const struct object_type machine_type = {.name = "machine",

@@ -206,7 +206,7 @@ struct late_list late_list_of(struct run *run, uint64_t most) {
                                                             .sent = on_sent,
                                                             .delivered = on_delivered,
                                                             .lost = on_lost});
-    cluster_record(run->cluster, (struct cluster_recorder){listing, on_wait, on_wait_end});
+    cluster_record(run->cluster, (struct cluster_recorder){.context = listing, .hold = on_wait, .go_on = on_wait_end});
     for (uint64_t i = 0; i < most && listing->flight_count < MOST_FLIGHTS; i++) {
         listing->has_arrived = false;
         listing->held_since = -1;

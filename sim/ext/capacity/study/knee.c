@@ -94,6 +94,16 @@ static double slowest_latency(struct run *run) {
     return slowest;
 }
 
+/* Timeouts waste work, so such a run does not tell how far above the limit it is. */
+static bool has_timeouts(const struct run *run, double slowest_s) {
+    for (uint32_t i = 0; i < run->scenario->workload_count; i++) {
+        if (slowest_s * SIM_SECOND >= (double)run->scenario->workloads[i].policy.retries.timeout) {
+            return true;
+        }
+    }
+    return load_ended(run->load).unknown > 0;
+}
+
 static struct short_run run_briefly(const struct knee_search *search, double load, double measured_s) {
     const struct capacity_options *options = search->options;
     char words[48];
@@ -115,6 +125,9 @@ static struct short_run run_briefly(const struct knee_search *search, double loa
     it.unserved =
         fmax((count_unfinished(run) - before) / (load * measured_s), most_unserved_at_node(it.scenario, &it.fullness));
     it.slowest_s = slowest_latency(run);
+    if (it.unserved > unnoticed && has_timeouts(run, it.slowest_s)) {
+        it.unserved = 1;
+    }
     run_free(run);
     return it;
 }

@@ -10,7 +10,7 @@
 
 struct knee {
     double held, failed;      /* 0: there is no such load; without `held`, nothing is known */
-    double unserved;          /* at `failed`: the share of the requests that pile up or fail where it is greatest */
+    double unserved;          /* at `failed`: the greatest share of the requests that pile up; 1: it is not known */
     struct fullness fullness; /* at `held` */
     struct scenario *brief;   /* the short run at `held` */
     uint32_t runs;
