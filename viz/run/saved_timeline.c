@@ -68,6 +68,21 @@ static void put_lanes(const struct request_marks *marks, struct json_writer *jso
     json_end(json);
 }
 
+static void put_lane_stops(const struct request_marks *marks, struct json_writer *json) {
+    json_begin_array_lines(json, "stops");
+    for (uint32_t i = 0; i < marks->stop_count; i++) {
+        const struct lane_stop *it = &marks->stops[i];
+        json_begin_object(json, NULL);
+        json_put_count(json, "lane", it->lane);
+        json_put_count(json, "accesses", it->accesses);
+        json_put_number(json, "at_s", it->from_s);
+        json_put_number(json, "length_s", it->length_s);
+        json_put_bool(json, "cut_off", it->is_cut_off);
+        json_end(json);
+    }
+    json_end(json);
+}
+
 /* ops.csv does not tell endpoints apart, so their requests get the group of their kind. */
 static void add_marks(const struct request_mark *marks, uint32_t count, bool are_stale, struct text *csv) {
     const int of_requests = operation_kinds[OP_REQUEST].reads ? GROUP_READS : GROUP_WRITES;
@@ -94,6 +109,7 @@ void saved_timeline_write(struct run *run, const struct run_account *account, st
     text_add(csv, "invoked_ns,took_ns,weight,lane,outcome,group,stale\n");
     if (facts->marks != NULL) {
         put_lanes(facts->marks, &writer);
+        put_lane_stops(facts->marks, &writer);
         add_marks(facts->marks->items, facts->marks->count, false, csv);
         add_marks(facts->marks->stale, facts->marks->stale_count, true, csv);
     }
@@ -153,6 +169,22 @@ static void take_lanes(const cJSON *list, struct request_marks *marks) {
     }
 }
 
+static void take_lane_stops(const cJSON *list, struct request_marks *marks) {
+    const cJSON *item;
+    marks->stops = memory_new((size_t)cJSON_GetArraySize(list) + 1, sizeof *marks->stops);
+    cJSON_ArrayForEach(item, list) {
+        const uint64_t lane = saved_count(item, "lane"), accesses = saved_count(item, "accesses");
+        if (lane < marks->lane_count && accesses > 0 && accesses < 1u << ACCESS_COUNT) {
+            marks->stops[marks->stop_count++] =
+                (struct lane_stop){.from_s = fact_seconds(saved_time(item, "at_s", 0)),
+                                   .length_s = fact_seconds(saved_time(item, "length_s", 0)),
+                                   .lane = (uint8_t)lane,
+                                   .accesses = (uint8_t)accesses,
+                                   .is_cut_off = cJSON_IsTrue(json_get(item, "cut_off"))};
+        }
+    }
+}
+
 static bool take_mark(const char *line, struct request_marks *marks) {
     enum { INVOKED, TOOK, WEIGHT, LANE, OUTCOME, GROUP, STALE, COLUMNS };
     const int64_t most[COLUMNS] = {INT64_MAX,   INT64_MAX,    UINT32_MAX, marks->lane_count - 1,
@@ -195,6 +227,7 @@ uint32_t saved_timeline_read(const cJSON *root, const char *csv, struct facts *f
     facts->marks = memory_new(1, sizeof *facts->marks);
     facts->marks->knows_staleness = cJSON_IsTrue(json_get(root, "knows_staleness"));
     take_lanes(json_get(root, "lanes"), facts->marks);
+    take_lane_stops(json_get(root, "stops"), facts->marks);
     uint32_t number = 1;
     for (const char *end = strchr(csv, '\n'); end != NULL && end[1] != '\0'; end = strchr(end + 1, '\n')) {
         number++;
