@@ -623,7 +623,7 @@ const struct command command_capacity = {
              "threads, a pool, a disk, a network port, a partition), and what would be full\n"
              "next. The rates of several workloads keep their proportions; faults stay as they\n"
              "are. If the scenario has guesses, it says which of their values change the\n"
-             "capacity by 10%, or decide whether --load holds. With \"designs\", it compares them.\n",
+             "capacity by 10%, or decide whether --load holds. It also compares designs.\n",
     .notes = "Exit status 1 if no load holds, or if --load is not within the capacity; 3 if\n"
              "--load holds only with some values of a guess.\n\n"
              "examples:\n"

@@ -134,11 +134,12 @@ static struct short_run run_briefly(const struct knee_search *search, double loa
 
 /* ---- The search ---- */
 
-/* Without `has_cores`, these resources grow in proportion to the load. */
-static double greatest_share(const struct fullness *fullness, bool has_cores) {
+/* Cores and windows are elastic: they are full long before their limit. The others grow in proportion to the load. */
+static double greatest_share(const struct fullness *fullness, bool with_elastic) {
     double share = 0;
     for (const struct resource *it = fullness->resources; it < fullness->resources + fullness->count; it++) {
-        if (it->kind != RESOURCE_SYNCS && (has_cores || it->kind != RESOURCE_CORES)) {
+        const bool is_elastic = it->kind == RESOURCE_CORES || it->kind == RESOURCE_OF_MODEL;
+        if (it->kind != RESOURCE_SYNCS && (with_elastic || !is_elastic)) {
             share = fmax(share, it->share);
         }
     }

@@ -27,6 +27,9 @@ bool range_find(const struct scenario *scenario, const struct capacity_options *
     struct capacity_options once = *options;
     once.seed_count = 1;
     once.skips_next = true;
+    if (!capacity_has_costs(scenario) && capacity_needs_whole_runs(scenario)) {
+        once.most_operations = 1e5; /* larger runs would take minutes, and find no limit either */
+    }
     *range = (struct capacity_range){.scenario = scenario, .has_fits = machine_has_fitted_costs(scenario)};
     bool is_good = true;
     for (int fit = 0; fit < (range->has_fits ? MACHINE_FITS : 1) && is_good; fit++) {
