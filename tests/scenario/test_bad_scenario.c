@@ -29,12 +29,13 @@ static const struct {
      "bad.json:3:12: version: found 3; expected 1 or 2, the version of the scenario language\n"},
     {"unknown key", TOP("'sede': 1"),
      "bad.json:3:1: unknown key 'sede'; expected one of $schema, version, extends, let, title, question, answer, seed, "
-     "tie_salt, chance, reseed, duration, warmup, outage_after, available_at, inputs, network, systems, designs, "
+     "tie_salt, chance, reseed, duration, warmup, outage_after, available_at, inputs, network, machine, systems, "
+     "designs, "
      "tables, "
      "workload, "
      "workloads, "
      "phases, "
-     "faults, expect, allow, deny, vary, guesses, challenge, ...; did you mean 'seed'?\n"},
+     "faults, expect, allow, deny, vary, guesses, ...; did you mean 'seed'?\n"},
     {"unknown key of a system", SYSTEM("'nodez': 3"),
      "bad.json:3:1: systems.store: unknown key 'nodez'; expected one of model, like, nodes, params, disk, clock, "
      "cores, "
