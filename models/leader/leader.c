@@ -85,6 +85,14 @@ static void on_message(struct node *node, void *state, const struct message *mes
     }
 }
 
+/* That also sends the entries that have waited. */
+static void on_deferred(struct node *node, void *state) {
+    struct leader_node *ld = state;
+    if (ld->role == LEADER_LEADER) {
+        leader_tell_commit(node, ld);
+    }
+}
+
 static void on_timer(struct node *node, void *state, uint32_t timer) {
     struct leader_node *ld = state;
     switch (timer) {
@@ -357,6 +365,7 @@ const struct model leader_model = {
     .recover = recover,
     .message = on_message,
     .timer = on_timer,
+    .deferred = on_deferred,
     .request = on_request,
     .request_begins = leader_begin_request,
     .closed = on_closed,

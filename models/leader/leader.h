@@ -252,6 +252,7 @@ struct leader_node {
     uint32_t peer_count, self;
     struct leader_ship *outbox; /* room for a full batch */
     sim_time led_since;         /* on this node's clock */
+    uint64_t batched_from;      /* the end of the log when a busy leader last sent its entries */
     sim_time backed_since;      /* when a majority first replied in this epoch, on this node's clock; -1: not yet */
     bool has_fallen_back;       /* it fell back to asynchronous replication, because copies took too long */
     bool is_switching;          /* handing over to `successor`: no new writes until that node leads */

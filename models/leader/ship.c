@@ -107,7 +107,20 @@ static bool ship_to(struct node *node, struct leader_node *ld, uint32_t to) {
     return true;
 }
 
+/* A busy leader sends one batch after the inputs that already wait, or as soon as a batch is full. */
+static bool waits_for_inputs(struct node *node, struct leader_node *ld) {
+    if (ld->peer_count > 1 && ld->log.count < ld->batched_from + (uint64_t)leader_params(node)->batch &&
+        node_defer(node)) {
+        return true;
+    }
+    ld->batched_from = ld->log.count;
+    return false;
+}
+
 void leader_ship(struct node *node, struct leader_node *ld, bool is_heartbeat) {
+    if (!is_heartbeat && waits_for_inputs(node, ld)) {
+        return;
+    }
     for (uint32_t i = 0; i < ld->peer_count; i++) {
         if (i != ld->self && !ship_to(node, ld, i) && is_heartbeat) {
             send_to(node, ld, i, ld->peers[i].base_index, 0, true);
@@ -117,6 +130,9 @@ void leader_ship(struct node *node, struct leader_node *ld, bool is_heartbeat) {
 
 /* Followers apply only committed entries; without this message they would wait for the next heartbeat. */
 void leader_tell_commit(struct node *node, struct leader_node *ld) {
+    if (waits_for_inputs(node, ld)) {
+        return;
+    }
     for (uint32_t i = 0; i < ld->peer_count; i++) {
         const struct leader_peer *peer = &ld->peers[i];
         if (i == ld->self || leader_is_arbiter(node, i)) {
