@@ -216,9 +216,10 @@ static void on_match(struct node *node, struct leader_node *ld, uint32_t from, c
     if (is_news && peer->received + 1 < peer->next_index) {
         ship_again(node, ld, from, reply);
     }
-    if (is_news) {
+    const bool waits_for_batch = peer->next_index > ld->batched_from && node_defer(node);
+    if (is_news && !waits_for_batch) {
         ship_to(node, ld, from); /* if the follower lags by more than a batch */
-    } else if (has_moved) {
+    } else if (has_moved && !waits_for_batch) {
         fill_window(node, ld, from);
     }
     leader_advance_commit(node, ld);
