@@ -85,7 +85,7 @@ static void on_message(struct node *node, void *state, const struct message *mes
     }
 }
 
-/* That also sends the entries that have waited. */
+/* The notice of the commit index carries the entries that have waited. */
 static void on_deferred(struct node *node, void *state) {
     struct leader_node *ld = state;
     if (ld->role == LEADER_LEADER) {

@@ -113,7 +113,7 @@ static bool has_most_nodes(const struct scenario *scenario, struct selector_grou
     return 2 * inside > system->nodes;
 }
 
-/* Of several groups, those without most of the nodes are the ones that are cut off. */
+/* If there are several groups, each group without most of the nodes counts as cut off. */
 static bool is_cut_off(const struct scenario *scenario, const struct fault_config *fault, uint32_t region) {
     if (fault->form == PARTITION_ISOLATE) {
         return has_region(scenario, fault->groups[0], region);

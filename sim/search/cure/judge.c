@@ -304,7 +304,7 @@ static uint32_t find_unserved(const struct cure_goal *goal, const struct period_
     return judge_unserved(goal, cells, ACCESS_READ) | judge_unserved(goal, cells, ACCESS_WRITE);
 }
 
-/* Whether the finding to cure is about the very clients who are cut off. Then a cure has to serve such clients. */
+/* Whether the finding to cure is about the very clients that are cut off. Then a cure has to serve such clients. */
 static bool is_for_cut_off_clients(const struct cure_goal *goal) {
     const uint32_t unserved = find_unserved(goal, &goal->account.cells.periods[goal->finding.period]);
     return is_of_regions(goal->finding.kind) && (unserved & goal->cut_off) != 0;

@@ -34,7 +34,7 @@ struct phrase judge_needed_guarantees(const struct cure_goal *goal);
 /* By the models' guarantees and voters alone. `lacks_needed` is set if it has not all that a cure needs. */
 struct judgement judge_settings(const struct cure_goal *goal, const struct scenario *changed, bool *lacks_needed);
 struct judgement judge_run(const struct cure_goal *goal, const struct run_account *account, bool is_own_seed);
-/* For a run whose faults are aimed elsewhere, and cut off these columns. Returns what is still wrong; NULL: nothing. */
+/* For a run whose faults are aimed elsewhere, and cut off these columns. Returns what is still wrong, or NULL. */
 const struct run_finding *judge_aimed_run(const struct cure_goal *goal, const struct run_account *account,
                                           uint32_t cut_off);
 /* A bit for each column that does not get these requests served in the second half of a period, after a failover. */
