@@ -16,6 +16,8 @@
  * refuses the requests on it. */
 #include "sim/machine/internal.h"
 
+#include <assert.h>
+
 enum { MOST_TIMEOUTS = 15 /* tcp_retries2 of Linux */, ENOUGH_LATER = 3 };
 enum resend { AFTER_TIMEOUT, AFTER_ACKNOWLEDGEMENT }; /* flags of an EVENT_RESEND */
 
@@ -23,11 +25,12 @@ static const sim_time usual_least_timeout = 200 * SIM_MILLISECOND, most_timeout 
 static const sim_time patience_of_products = 5 * SIM_SECOND;
 
 struct segment {
-    struct segment *next;
+    struct segment *next, *next_hole;
     struct packet *packet; /* NULL: the segment's connection is gone, and nothing waits for the segment */
     uint32_t number;       /* draw number of the segment's first attempt */
     uint32_t attempts;
     sim_time sent, arrives; /* the last time */
+    sim_time resend_at;     /* when the sender hears that it is lost; SIM_NEVER: the receiver has not missed it yet */
     bool is_lost, is_received;
     bool is_adopted; /* it left as a plain message; such segments come first */
     uint64_t cause;  /* the recorder's id for the segment's cause */
@@ -35,16 +38,17 @@ struct segment {
 
 /* One direction of a connection between two endpoints. */
 struct connection {
-    struct segment *first, *last;   /* segments that were sent, but not yet passed on to the receiver */
-    sim_time round_trip, deviation; /* SRTT and RTTVAR of RFC 6298 */
-    bool is_measured;               /* a message has been acknowledged since the connection was made */
-    sim_time known_until;           /* the sender knows which of the segments sent up to this time are missing */
-    sim_time stuck_since;           /* when the first of the timeouts began */
-    bool is_dialling;               /* a product has closed the connection, and nothing has arrived since */
-    uint32_t timeouts;              /* in a row */
-    uint32_t later;                 /* number of segments that arrived while the first segment was missing */
-    uint16_t turn;                  /* number of the newest scheduled retransmission; older ones are ignored */
-    uint8_t from_epoch, to_epoch;   /* epochs of the sender's port and of the receiver */
+    struct segment *first, *last;      /* segments that were sent, but not yet passed on to the receiver */
+    struct segment *holes, *last_hole; /* the lost ones among them, in the order of their loss */
+    struct segment *unnoticed;         /* the first hole that the receiver has not missed yet */
+    sim_time round_trip, deviation;    /* SRTT and RTTVAR of RFC 6298 */
+    bool is_measured;                  /* a message has been acknowledged since the connection was made */
+    sim_time stuck_since;              /* when the first of the timeouts began */
+    bool is_dialling;                  /* a product has closed the connection, and nothing has arrived since */
+    uint32_t timeouts;                 /* in a row */
+    uint32_t later;                    /* number of segments that arrived behind the unnoticed hole */
+    uint16_t turn;                     /* number of the newest scheduled timeout; older ones are ignored */
+    uint8_t from_epoch, to_epoch;      /* epochs of the sender's port and of the receiver */
 };
 
 /* ---- Timeouts ---- */
@@ -79,21 +83,80 @@ static sim_time patience_left(const struct cluster *cluster, const struct link *
     return stuck < patience_of_products ? patience_of_products - stuck : 0;
 }
 
-/* Schedules a retransmission, replacing any earlier one. */
-static void plan(struct cluster *cluster, const struct link *link, enum resend why) {
+static void schedule_resend(struct cluster *cluster, const struct link *link, sim_time at, enum resend why) {
+    world_schedule(cluster->world, at,
+                   (struct event){.kind = EVENT_RESEND,
+                                  .flags = (uint8_t)why,
+                                  .small = link->connection->turn,
+                                  .node = (node_id)link->key,
+                                  .word = link->key});
+}
+
+/* Replaces any earlier timeout. */
+static void plan_timeout(struct cluster *cluster, const struct link *link) {
     struct connection *connection = link->connection;
-    sim_time in = why == AFTER_TIMEOUT ? timeout_of(connection, cluster->config->network) : connection->round_trip / 2;
+    sim_time in = timeout_of(connection, cluster->config->network);
     if (connection->timeouts == 0) {
         connection->stuck_since = world_now(cluster->world);
     } else if (in > patience_left(cluster, link)) {
         in = patience_left(cluster, link);
     }
-    world_schedule(cluster->world, time_add(world_now(cluster->world), in),
-                   (struct event){.kind = EVENT_RESEND,
-                                  .flags = (uint8_t)why,
-                                  .small = ++connection->turn,
-                                  .node = (node_id)link->key,
-                                  .word = link->key});
+    connection->turn++;
+    schedule_resend(cluster, link, time_add(world_now(cluster->world), in), AFTER_TIMEOUT);
+}
+
+/* ---- Holes: each is repaired by itself, without waiting for the earlier ones ---- */
+
+static void add_hole(struct cluster *cluster, const struct link *link, struct segment *segment) {
+    struct connection *connection = link->connection;
+    assert(segment->is_lost);
+    segment->next_hole = NULL;
+    segment->resend_at = SIM_NEVER;
+    if (connection->holes == NULL) {
+        connection->holes = segment;
+    } else {
+        connection->last_hole->next_hole = segment;
+    }
+    connection->last_hole = segment;
+    if (connection->unnoticed == NULL) {
+        connection->unnoticed = segment;
+        connection->later = 0;
+    }
+    if (segment == connection->first) {
+        plan_timeout(cluster, link);
+    }
+}
+
+static void remove_hole(struct connection *connection, const struct segment *segment) {
+    struct segment **place = &connection->holes, *before = NULL;
+    while (*place != segment) {
+        assert(*place != NULL);
+        before = *place;
+        place = &before->next_hole;
+    }
+    *place = segment->next_hole;
+    if (connection->last_hole == segment) {
+        connection->last_hole = before;
+    }
+    if (connection->unnoticed == segment) {
+        connection->unnoticed = segment->next_hole;
+        connection->later = 0;
+    }
+}
+
+/* The receiver misses the lost segments that were sent up to this time. Its acknowledgement tells the sender. */
+static void notice_holes(struct cluster *cluster, const struct link *link, sim_time until) {
+    struct connection *connection = link->connection;
+    const sim_time at = time_add(world_now(cluster->world), connection->round_trip / 2);
+    while (connection->unnoticed != NULL && connection->unnoticed->sent <= until) {
+        if (connection->unnoticed == connection->first) {
+            connection->turn++; /* it needs no timeout any more */
+        }
+        connection->unnoticed->resend_at = at;
+        connection->unnoticed = connection->unnoticed->next_hole;
+    }
+    connection->later = 0;
+    schedule_resend(cluster, link, at, AFTER_ACKNOWLEDGEMENT);
 }
 
 /* ---- Connections ---- */
@@ -117,7 +180,7 @@ static void end_connection(struct cluster *cluster, const struct link *link) {
             arena_free(cluster->arena, segment, sizeof *segment);
         }
     }
-    connection->first = connection->last = NULL;
+    connection->first = connection->last = connection->holes = connection->last_hole = connection->unnoticed = NULL;
     connection->timeouts = connection->later = 0;
     connection->is_measured = false;
     connection->turn++;
@@ -150,7 +213,6 @@ static struct connection *connect(struct cluster *cluster, struct link *link, co
 
 /* Each attempt has its own random draws. The first attempt uses the same draws as a message sent without TCP. */
 static void transmit(struct cluster *cluster, struct link *link, struct segment *segment) {
-    struct connection *connection = link->connection;
     struct path_config merged;
     const struct path_config *path = path_of(cluster, link, segment->packet->type, &merged);
     uint64_t number = segment->number | (uint64_t)segment->attempts++ << 32;
@@ -166,9 +228,8 @@ static void transmit(struct cluster *cluster, struct link *link, struct segment 
                                       .node = (node_id)link->key,
                                       .word = link->key,
                                       .payload = segment});
-    } else if (segment == connection->first) {
-        connection->later = 0;
-        plan(cluster, link, AFTER_TIMEOUT);
+    } else {
+        add_hole(cluster, link, segment);
     }
 }
 
@@ -222,20 +283,25 @@ bool tcp_adopt(struct cluster *cluster, struct link *link, struct packet *packet
     if (segment->next == NULL) {
         connection->last = segment;
     }
-    if (is_first) {
-        connection->later = 0;
-        plan(cluster, link, AFTER_TIMEOUT);
+    if (is_stopped) {
+        add_hole(cluster, link, segment);
     }
     return true;
+}
+
+static void fill_hole(struct cluster *cluster, struct link *link, struct segment *segment) {
+    remove_hole(link->connection, segment);
+    net_count_again(cluster, segment->packet, (node_id)link->key);
+    transmit(cluster, link, segment);
 }
 
 void tcp_resend(struct cluster *cluster, const struct event *event) {
     struct link *link = net_link(cluster, (node_id)(event->word >> 32), (node_id)event->word);
     struct connection *connection = link->connection;
-    if (event->small != connection->turn) {
+    const bool is_timeout = event->flags == AFTER_TIMEOUT;
+    if (is_timeout ? event->small != connection->turn : connection->holes == NULL) {
         return;
     }
-    bool is_timeout = event->flags == AFTER_TIMEOUT;
     if (!is_alive(cluster, link) || (is_timeout && connection->timeouts == MOST_TIMEOUTS)) {
         end_connection(cluster, link);
         return;
@@ -245,16 +311,15 @@ void tcp_resend(struct cluster *cluster, const struct event *event) {
         connection->is_dialling = true;
         return;
     }
-    connection->timeouts += is_timeout;
-    sim_time now = world_now(cluster->world), until = is_timeout ? now : connection->known_until;
-    for (struct segment *segment = connection->first; segment != NULL; segment = segment->next) {
-        if (segment->is_lost && segment->sent <= until) {
-            net_count_again(cluster, segment->packet, (node_id)event->word);
-            transmit(cluster, link, segment);
+    if (is_timeout) { /* a timeout resends only one segment; the others follow when it has arrived */
+        connection->timeouts++;
+        if (connection->first != NULL && connection->first->is_lost) {
+            fill_hole(cluster, link, connection->first);
         }
-        if (is_timeout) { /* a timeout resends only one segment; the others follow when it has arrived */
-            return;
-        }
+        return;
+    }
+    while (connection->holes != NULL && connection->holes->resend_at <= world_now(cluster->world)) {
+        fill_hole(cluster, link, connection->holes);
     }
 }
 
@@ -303,10 +368,7 @@ void tcp_arrive(struct cluster *cluster, const struct event *event) {
     }
     if (cluster->link_faults > 0 && faults_stop_message(cluster, segment->packet, event->node, false)) {
         segment->is_lost = true;
-        if (is_first) {
-            connection->later = 0;
-            plan(cluster, link, AFTER_TIMEOUT);
-        }
+        add_hole(cluster, link, segment);
         return;
     }
     segment->is_received = true;
@@ -315,17 +377,15 @@ void tcp_arrive(struct cluster *cluster, const struct event *event) {
     }
     if (is_first) {
         hand_over(cluster, link);
-        connection->timeouts = connection->later = 0;
+        connection->timeouts = 0;
         connection->turn++;
     }
-    const struct segment *missing = connection->first;
-    if (missing == NULL || !missing->is_lost) {
-        return;
+    const bool is_behind_hole = connection->unnoticed != NULL && connection->unnoticed->sent <= sent;
+    if (is_behind_hole && (is_first ? is_again : ++connection->later == ENOUGH_LATER)) {
+        notice_holes(cluster, link, sent);
     }
-    if (is_first && !(is_again && missing->sent <= sent)) {
-        plan(cluster, link, AFTER_TIMEOUT);
-    } else if (is_first || (missing->sent <= sent && ++connection->later == ENOUGH_LATER)) {
-        connection->known_until = sent;
-        plan(cluster, link, AFTER_ACKNOWLEDGEMENT);
+    const struct segment *next = connection->first;
+    if (is_first && next != NULL && next->is_lost && next->resend_at == SIM_NEVER) {
+        plan_timeout(cluster, link);
     }
 }

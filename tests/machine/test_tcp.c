@@ -143,6 +143,23 @@ START_TEST(three_later_messages_tell_of_a_lost_one_and_wait_for_it) {
 }
 END_TEST
 
+/* A message leaves every 0.1 ms, and those of 10 ms and 11 ms are lost. Each needs three later messages and a round
+ * trip more. So the second one does not wait for the repair of the first. */
+START_TEST(each_hole_is_repaired_by_itself) {
+    prepare(0);
+    cut("cut", 11 * MS - MS / 50, MS / 25);
+    lab_start(&lab, 1);
+    for (uint64_t i = 0; i < 40; i++) {
+        lab_run(&lab, 10 * MS + (sim_time)i * MS / 10);
+        lab_ping(&lab, 0, 1, i, 100);
+    }
+    lab_run(&lab, SIM_SECOND);
+    ck_assert_int_eq(lab_when(&lab, SAW_PING, 1, 0), 13 * MS + 3 * MS / 10);
+    ck_assert_int_eq(lab_when(&lab, SAW_PING, 1, 10), 14 * MS + 3 * MS / 10);
+    lab_free(&lab);
+}
+END_TEST
+
 /* Each attempt is lost with probability p, and the wait before attempt k + 1 is 200 ms times 2^k. So the mean delay is
  * 1 ms + 200 ms p / (1 - 2p). Its second moment is finite below p = 1/4: the sum over k of p^k (1 - p) (200 (2^k -
  * 1))^2. The bound of five standard errors fails by chance for about one seed in a million. */
@@ -284,6 +301,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tcase, a_message_of_the_same_instant_does_not_tell_of_a_lost_one);
     tcase_add_test(tcase, what_was_sent_again_tells_of_a_loss_of_the_same_instant);
     tcase_add_test(tcase, three_later_messages_tell_of_a_lost_one_and_wait_for_it);
+    tcase_add_test(tcase, each_hole_is_repaired_by_itself);
     tcase_add_loop_test(tcase, the_mean_delay_follows_the_rate_of_loss, 0, 3);
     tcase_add_test(tcase, nothing_is_lost_doubled_or_out_of_order);
     tcase_add_test(tcase, a_connection_is_given_up_in_the_end);
