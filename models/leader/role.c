@@ -88,6 +88,7 @@ void leader_become_leader(struct node *node, struct leader_node *ld) {
     ld->leader = node_self(node);
     ld->led_since = node_monotonic(node);
     ld->backed_since = ld->peer_count == 1 ? ld->led_since : -1;
+    ld->batched_from = ld->log.count;
     ld->handed_over_at = SIM_NEVER;
     ld->has_fallen_back = ld->is_switching = false;
     for (uint32_t i = 0; i < ld->peer_count; i++) {
