@@ -172,12 +172,38 @@ static bool has_product_with_tcp(const struct scenario *scenario, const cJSON *r
     return false;
 }
 
+static bool can_lose_segments(const struct scenario *scenario, const cJSON *root) {
+    (void)root;
+    const struct network_config *network = &scenario->network;
+    bool has_tcp = network->base.transport == TRANSPORT_TCP, has_loss = network->base.loss > 0;
+    for (uint32_t i = 0; i < network->link_count + network->message_count; i++) {
+        const struct path_config *path =
+            i < network->link_count ? &network->links[i].path : &network->messages[i - network->link_count].path;
+        has_tcp = has_tcp || path->transport == TRANSPORT_TCP;
+        has_loss = has_loss || path->loss > 0;
+    }
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
+        has_loss = has_loss || fault_kinds[scenario->faults[i].kind].acts_on == FAULT_ON_LINKS;
+    }
+    return has_tcp && has_loss;
+}
+
 static bool has_filled_window(const struct scenario *scenario, const cJSON *root) {
     return scenario->version.suits_load && has_system(scenario, root, "raft paxos vr", NULL);
 }
 
 static bool keeps_early_appends(const struct scenario *scenario, const cJSON *root) {
     return scenario->version.suits_load && has_system(scenario, root, "raft", "params.keeps_early");
+}
+
+static bool spreads_clients(const struct scenario *scenario, const cJSON *root) {
+    (void)root;
+    for (uint32_t i = 0; i < scenario->workload_count && scenario->version.suits_load; i++) {
+        if (scenario->workloads[i].client_regions == NULL && scenario->workloads[i].policy.route == ROUTE_NEAREST) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static bool has_tikv(const struct scenario *scenario, const cJSON *root) {
@@ -397,6 +423,12 @@ const struct correction corrections[] = {
      .touches = has_product_with_tcp,
      .undone_by = "`\"transport\": \"datagram\"`"},
     {.revision = 7,
+     .name = "tcp-holes",
+     .file = "states TCP, and has loss or faults of links",
+     .now = "sends each lost message again without waiting for the earlier ones",
+     .touches = can_lose_segments,
+     .figures = FIGURES_ALL},
+    {.revision = 7,
      .name = "sized-window",
      .file = "has version 2, and `raft`, `paxos` or `vr`",
      .now = "gets a `pipeline` that suits the round trip",
@@ -408,6 +440,12 @@ const struct correction corrections[] = {
      .now = "has followers that keep an early append for a moment",
      .touches = keeps_early_appends,
      .undone_by = "`\"keeps_early\": false`"},
+    {.revision = 7,
+     .name = "replica-reads",
+     .file = "has version 2, reads at any replica, and clients without regions or a `route`",
+     .now = "spreads its clients over the replicas, as in a named region",
+     .touches = spreads_clients,
+     .undone_by = "`\"route\": \"leader\"`"},
     {.revision = 7,
      .name = "tikv-window",
      .file = "has several nodes of TiKV",

@@ -39,7 +39,7 @@ struct facts {
     struct fair_users users;
     double write_share;
     sim_time timeout, duration;
-    bool sizes_window, keeps_early; /* whether the file gets these defaults */
+    bool sizes_window, keeps_early, spreads_reads; /* whether the file gets these defaults */
 };
 
 /* What is added to it. */
@@ -493,6 +493,13 @@ static bool asks_nearest(const struct facts *facts, const cJSON *workload) {
     return traits_have(&facts->traits, TRAIT_READS_NEARBY) || (!model->has_leader && !model->is_spread);
 }
 
+/* If any node answers reads, clients ask the nearest. Without regions, all are equally near, and share the clients. */
+static bool uses_all_replicas(const struct facts *facts, bool has_regions) {
+    const struct product_driver *driver = facts->product != NULL ? facts->product->driver : NULL;
+    const bool has_own_route = driver != NULL && driver->route != NULL;
+    return traits_have(&facts->traits, TRAIT_READS_NEARBY) && (has_regions || (facts->spreads_reads && !has_own_route));
+}
+
 /* Whether the clients' route is "leader" or "key", which leave a silent node by themselves. */
 static bool follows_replies(const struct facts *facts, const cJSON *workload, bool has_regions) {
     const struct model *model = facts->traits.model;
@@ -503,7 +510,7 @@ static bool follows_replies(const struct facts *facts, const cJSON *workload, bo
     if (json_get(facts->system, "homes") != NULL || (has_regions && asks_nearest(facts, workload))) {
         return false;
     }
-    return model->has_leader || model->is_spread;
+    return (model->has_leader || model->is_spread) && !uses_all_replicas(facts, has_regions);
 }
 
 /* A client library with a timeout of its own repeats requests by itself, and knows which ones it has sent. A client
@@ -603,7 +610,7 @@ static cJSON *decide_clients(const struct facts *facts, const cJSON *workload, s
         return added;
     }
     const bool has_regions = cJSON_IsObject(json_get(workload, "clients"));
-    if (traits_have(&facts->traits, TRAIT_READS_NEARBY) && has_regions && json_get(workload, "route") == NULL) {
+    if (uses_all_replicas(facts, has_regions) && json_get(workload, "route") == NULL) {
         cJSON_AddStringToObject(added, "route", "nearest");
         text_add(next_clause(own), "clients ask the nearest node");
     }
@@ -853,6 +860,7 @@ static struct facts read_facts(const struct reader *reader, const char *name, cJ
                           .timeout = choose_timeout(&scenario->network),
                           .duration = scenario->duration,
                           .sizes_window = scenario->version.suits_load && correction_applies(root, "sized-window"),
+                          .spreads_reads = scenario->version.suits_load && correction_applies(root, "replica-reads"),
                           .keeps_early = scenario->version.suits_load && correction_applies(root, "early-appends")};
     facts.traits.copies = fair_copies(&users);
     return facts;
