@@ -445,6 +445,13 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
          .meaning = "A node has got a snapshot, or has joined. The time for that depends on the size of the store, "
                     "which the scenario does not state.",
          .advice = "State \"existing_keys\" and \"value_size\" in the workload, and a \"bandwidth\" in the network."},
+    [FINDING_UNCOPIED_DATA] =
+        {.name = "uncopied-data",
+         .level = FINDING_NOTE,
+         .sentence = "the nodes of {subject} never copy \"existing_keys\" to each other, so a node that needs all data "
+                     "catches up too fast",
+         .meaning = "In this model, a node that returns or joins gets only what the run has written.",
+         .advice = "To see how long a whole copy takes, use the model raft, paxos, zab or quorum."},
     [FINDING_NO_CONGESTION] =
         {.name = "bulk-under-loss",
          .level = FINDING_NOTE,

@@ -80,6 +80,10 @@ void detect_network(const struct inquiry *inquiry, struct findings *findings) {
             assumes_existing_keys(run->scenario)) {
             add_about(findings, FINDING_LIGHT_COPY, system);
         }
+        const bool makes_copies = system->model->copied != NULL || text_is_same(system->model->name, "quorum");
+        if (system->is_replicated && system->existing_count > 0 && !makes_copies && run->scenario->fault_count > 0) {
+            add_about(findings, FINDING_UNCOPIED_DATA, system);
+        }
         const bool is_program = system->model->check_system != NULL;
         if (!is_program && has_lossy_tcp(run->scenario, system) && sends_bulk_data(run, i)) {
             add_about(findings, FINDING_NO_CONGESTION, system);
