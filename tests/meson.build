@@ -338,6 +338,7 @@ audit_shown = executable('runs_audit_shown', 'runs/audit/shown.c', dependencies:
 foreach part : [0, 1]
   test('account-laws-part@0@'.format(part), find_program('account/laws'), args: [spacelike, part == 0 ? '1-60' : '61-120'], protocol: 'tap', suite: 'slow')
 endforeach
+test('models-questions', find_program('models/questions'), args: spacelike, protocol: 'tap', suite: 'strict')
 test('models-machine', find_program('models/machine'), args: spacelike, protocol: 'tap', suite: 'quick')
 test('models-load_laws', find_program('models/load_laws'), args: [spacelike, '1-81'], protocol: 'tap', suite: 'strict')
 test('models-load_laws-mistakes', find_program('models/load_laws'), args: [spacelike, 'mistakes'], protocol: 'tap', suite: 'strict')
