@@ -169,7 +169,7 @@ static const struct model_metric metrics[] = {
     {NULL, NULL},
 };
 static const struct metric_story stories[] = {
-    {FEED_WRITES, "{system} pushes posts to as many as {peak} timelines each"},
+    {FEED_WRITES, "{system} writes each post to up to {peak} timelines"},
     {0, NULL},
 };
 

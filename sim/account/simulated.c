@@ -248,7 +248,10 @@ static struct phrase effect_words(const struct subject *it, const char *name) {
     }
     if (strcmp(name, "reads") == 0 && text_has_word("raft paxos", model) &&
         has_setting(it->system, "reads=read_index|quorum")) {
-        return phrase_of("reads share rounds");
+        return phrase_of("reads ask a majority, in batches");
+    }
+    if (strcmp(name, "reads") == 0 && has_setting(it->system, "reads=log")) {
+        return phrase_of("a read is replicated like a write");
     }
     if (strcmp(name, "replication") == 0 && strcmp(model, "leader") == 0 &&
         has_setting(it->system, "replication=semi_sync")) {
@@ -267,9 +270,10 @@ static struct phrase parameters_words(const struct subject *it) {
             continue;
         }
         const struct phrase effect = effect_words(it, name);
-        append(
-            &list, ", ",
-            phrase_of("%s %s%s", name, value_words(it, parameter).text, mark_unless(is_parameter_written(it, name))));
+        const char *joint = parameter->type == PARAM_CHOICE ? "=" : " "; /* two words would read as a sentence */
+        append(&list, ", ",
+               phrase_of("%s%s%s%s", name, joint, value_words(it, parameter).text,
+                         mark_unless(is_parameter_written(it, name))));
         if (effect.text[0] != '\0') {
             append(&list, " ", phrase_of("(%s)", effect.text));
         }

@@ -19,7 +19,7 @@ static void print_sentence(const char *words, size_t indent) {
 
 void why_report_goal(const struct scenario *scenario, const char *trouble) {
     struct text line = {0};
-    text_add(&line, "To cure: %.*s", (int)strcspn(trouble, "\n"), trouble);
+    text_add(&line, "The problem: %.*s", (int)strcspn(trouble, "\n"), trouble);
     printf("%s · seed %" PRIu64 "\n", scenario->title, scenario->seed);
     report_wrapped(stdout, line.bytes, 0, 2);
     text_free(&line);

@@ -6,6 +6,7 @@
 #include "sim/machine/copy.h"
 #include "sim/measure/metric.h"
 #include "sim/measure/systems/model_metrics.h"
+#include "sim/run/words/phrase.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -86,6 +87,10 @@ static void print_value(const struct teller *teller, int64_t value, char *text, 
     const struct model *model = teller->system->model;
     char name[128];
     snprintf(name, sizeof name, "%s.%s.max", model->name, model->metrics[teller->story->metric].name);
+    if (metric_unit(name) == UNIT_COUNT && !metric_is_scaled(name)) {
+        snprintf(text, size, "%.31s", phrase_count((double)value).text);
+        return;
+    }
     metric_print(text, size, name, (double)value / (metric_is_scaled(name) ? 1e9 : 1));
 }
 
@@ -106,7 +111,7 @@ static bool fill(const struct teller *teller, const struct burst *burst, const c
     }
     if (strncmp(place, "{count}", length) == 0) {
         *number = burst->count;
-        units_print_count(text, size, (double)burst->count);
+        snprintf(text, size, "%.31s", phrase_count((double)burst->count).text);
     } else if (strncmp(place, "{s}", length) == 0) {
         snprintf(text, size, "%s", *number == 1 ? "" : "s");
     } else if (strncmp(place, "{node}", length) == 0) {
@@ -178,23 +183,25 @@ static struct story_line *add_story(const struct teller *teller, uint32_t system
 static void tell_copy(const struct run *run, const struct copy_record *copy, uint32_t senders,
                       struct story_line *line) {
     const sim_time ended = copy->ended != SIM_NEVER ? copy->ended : world_now(run->world);
-    char sent[32], whole[32], took[32], source[96];
+    char sent[32], whole[32], source[96];
     units_print_bytes(sent, sizeof sent, (double)copy->sent_bytes);
     units_print_bytes(whole, sizeof whole, (double)copy->bytes);
-    units_print_duration(took, sizeof took, (double)(ended - copy->began) / 1e9);
+    const sim_time length = ended - copy->began;
+    const struct phrase took =
+        length < 60 * SIM_SECOND ? phrase_value(UNIT_SECONDS, (double)length / 1e9) : phrase_clock(length);
     if (senders > 1) {
         snprintf(source, sizeof source, "%u nodes", senders);
     } else {
         snprintf(source, sizeof source, "%s", cluster_name(run->cluster, copy->from));
     }
     const char *node = cluster_name(run->cluster, copy->to);
-    *line =
-        (struct story_line){.at = copy->began, .rank = STORY_OF_MODEL, .is_lasting = ended - copy->began >= SIM_SECOND};
+    *line = (struct story_line){.at = copy->began, .rank = STORY_OF_MODEL, .is_lasting = length >= SIM_SECOND};
     if (copy->sent_bytes == copy->bytes) {
-        snprintf(line->text, sizeof line->text, "%s copies %s from %s, which takes %s", node, whole, source, took);
+        snprintf(line->text, sizeof line->text, "%s copies %s from %s, which takes %.31s", node, whole, source,
+                 took.text);
     } else {
-        snprintf(line->text, sizeof line->text, "%s copies only %s of %s from %s: the %s after %s", node, sent, whole,
-                 source, copy->ended == SIM_NEVER ? "run ends" : "copy fails", took);
+        snprintf(line->text, sizeof line->text, "%s copies only %s of %s from %s: the %s after %.31s", node, sent,
+                 whole, source, copy->ended == SIM_NEVER ? "run ends" : "copy fails", took.text);
     }
 }
 

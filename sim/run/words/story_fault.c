@@ -1,6 +1,7 @@
 /* Describes what faults do, and what they affected. */
 #include "sim/base/units.h"
 #include "sim/run/words/link_words.h"
+#include "sim/run/words/phrase.h"
 #include "sim/run/words/story.h"
 
 #include <stdio.h>
@@ -69,7 +70,7 @@ void story_touched(const struct fault_config *fault, const struct fault_occurren
         const char *one, *many;
     } touched[] = {
         {counts_nodes ? nodes : 0, "node affected", "nodes affected"},
-        {occurrence->messages_stopped, "message stopped", "messages stopped"},
+        {occurrence->messages_stopped, "message was dropped", "messages were dropped"},
         {occurrence->messages_changed, "message changed", "messages changed"},
         {occurrence->disk_writes, kind->write, kind->writes},
     };
@@ -77,9 +78,8 @@ void story_touched(const struct fault_config *fault, const struct fault_occurren
     text[0] = '\0';
     for (size_t i = 0; i < sizeof touched / sizeof touched[0] && at < size; i++) {
         if (touched[i].count > 0) {
-            char count[32];
-            units_print_count(count, sizeof count, (double)touched[i].count);
-            at += (size_t)snprintf(text + at, size - at, "%s%s %s", at == 0 ? "" : ", ", count,
+            at += (size_t)snprintf(text + at, size - at, "%s%s %s", at == 0 ? "" : ", ",
+                                   phrase_count((double)touched[i].count).text,
                                    touched[i].count == 1 ? touched[i].one : touched[i].many);
         }
     }
