@@ -443,7 +443,6 @@ scripts = [
   'command/base/released_plugins',
   'scenario/schema',
   'study/released',
-  'study/released_scripts',
   'study/stored',
   'study/baseline/baseline',
   'search/hunt/found_bugs',
@@ -536,6 +535,7 @@ test('study-stored_baseline', find_program('study/baseline/stored_baseline'), ar
 test('scenarios', find_program('runs/own_seeds'), args: [spacelike, 'short'], protocol: 'tap',
   suite: 'quick', priority: 15)
 test('scenarios-long', find_program('runs/own_seeds'), args: [spacelike, 'long'], protocol: 'tap', suite: 'slow', priority: 15)
+test('study-released_scripts', find_program('study/released_scripts'), args: spacelike, protocol: 'tap', suite: 'slow')
 test('runs-stated_numbers', find_program('runs/stated_numbers'), protocol: 'tap', suite: 'quick')
 test('runs-stated_numbers-all', find_program('runs/stated_numbers'), args: spacelike, protocol: 'tap', suite: 'full')
 test('runs-answers', find_program('runs/answers'), args: spacelike, protocol: 'tap', suite: 'quick')
