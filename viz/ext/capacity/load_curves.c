@@ -103,13 +103,14 @@ static void draw_limit(const struct chart *chart, double limit) {
                 phrase_of("the scenario allows %s", format_value(words, sizeof words, chart->y.unit, limit)).text);
 }
 
-static void draw_panel(struct canvas *canvas, struct rect area, struct curves curves, enum figure figure) {
+static void draw_panel(struct canvas *canvas, struct rect area, struct curves curves, enum figure figure,
+                       bool is_last) {
     const struct load_curve *first = curves.items;
     const struct phrase times = phrase_of("%s of %s%s; logarithmic", figure == FIGURE_MEDIAN ? "median" : "p99",
                                           first->timed.text, first->has_regions ? ", in the slowest region" : "");
     struct chart_frame frame = {.x = load_axis(curves), .y = figure_axis(curves, figure), .row_room = LEFT_ROOM};
     frame.y.title = figure == FIGURE_FAILED ? "requests that are not served, in the worst period" : times.text;
-    if (figure == FIGURE_FAILED) {
+    if (is_last) {
         frame.x.title = first->counts_clients ? "clients" : "offered load";
     }
     const struct chart chart = chart_begin(canvas, area, &frame);
@@ -122,6 +123,17 @@ static void draw_panel(struct canvas *canvas, struct rect area, struct curves cu
 }
 
 /* ---- The whole ---- */
+
+static bool has_failures(struct curves curves) {
+    for (const struct load_curve *it = curves.items; it < curves.items + curves.count; it++) {
+        for (uint32_t i = 0; i < it->count; i++) {
+            if (it->points[i].failed > 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
 
 /* Returns its height. */
 static double draw_legend(struct canvas *canvas, struct rect area, struct curves curves) {
@@ -149,14 +161,17 @@ void load_curves_draw(struct canvas *canvas, struct rect area, const char *title
                       uint32_t count) {
     assert(count >= 1 && count <= LOAD_CURVES_MOST);
     const struct curves all = {curves, count};
-    const struct phrase about =
-        phrase_of("One run at each load. Times are those of served requests without a fault. %s",
-                  curves->low > 0 ? "The curves have the middle costs; each capacity is a range over two fits."
-                                  : "A dashed vertical line is a capacity.");
+    const enum figure last = has_failures(all) ? FIGURE_FAILED : FIGURE_P99;
+    const struct phrase about = phrase_of(
+        "One run at each load. %s without a fault. %s",
+        last == FIGURE_FAILED ? "Times are those of served requests" : "All requests are served. Times are those",
+        curves->low > 0 ? "The curves have the middle costs; each capacity is a range over two fits."
+                        : "A dashed vertical line is a capacity.");
     double top = area.y + chart_head(canvas, area, title, about.text);
     top += draw_legend(canvas, (struct rect){area.x, top, area.width, 0}, all);
-    const double step = (area.y + area.height - top + GAP) / FIGURES;
-    for (enum figure figure = FIGURE_MEDIAN; figure < FIGURES; figure++) {
-        draw_panel(canvas, (struct rect){area.x, top + (double)figure * step, area.width, step - GAP}, all, figure);
+    const double step = (area.y + area.height - top + GAP) / (double)(last + 1);
+    for (enum figure figure = FIGURE_MEDIAN; figure <= last; figure++) {
+        draw_panel(canvas, (struct rect){area.x, top + (double)figure * step, area.width, step - GAP}, all, figure,
+                   figure == last);
     }
 }
