@@ -328,7 +328,6 @@ static void draw_figures(const struct drawing *it, const struct shown_lane *lane
 
 /* A bracket spans each stop. Its words stand within it, or else beside it, where they may hide a shorter one. */
 static void draw_stops(const struct drawing *it, const struct shown_lane *lane, struct rect row, bool is_compact) {
-    static const char *const kinds[] = {[1 << ACCESS_READ] = "reads ", [1 << ACCESS_WRITE] = "writes ", [3] = ""};
     const struct lanes_view *view = it->view;
     const double scale = row.width / fact_seconds(view->until - view->from);
     const double y = is_compact ? lane->band.y + lane->band.height / 2 : lane->times.y + 3;
@@ -341,8 +340,7 @@ static void draw_stops(const struct drawing *it, const struct shown_lane *lane, 
             continue;
         }
         const struct phrase length = phrase_seconds(stop->length_s);
-        const struct phrase words = phrase_of("%s%s for %s", stop->is_cut_off ? kinds[stop->accesses] : "",
-                                              stop->is_cut_off ? "not served" : "stopped", length.text);
+        const struct phrase words = lane_stop_words(stop);
         const bool is_crowded = view->marks->stop_count > 2 * view->marks->lane_count;
         const bool is_wide =
             right - left > canvas_measure(it->canvas, TYPE_SMALL_STRONG, is_crowded ? length.text : words.text) + 12;

@@ -114,6 +114,10 @@ static void add_stops_of_table(struct request_marks *marks, const struct scenari
                 stop.length_s =
                     fact_seconds(time.until < scenario->duration ? time.until : scenario->duration) - stop.from_s;
                 stop.is_cut_off = true;
+                const int other = access == ACCESS_READ ? ACCESS_WRITE : ACCESS_READ;
+                if (cells->periods[i].cells[lane][other].asked == 0) { /* all of its requests stop */
+                    stop.accesses |= (uint8_t)(1 << other);
+                }
             }
             if (stop.length_s >= SHORT_STOP_S) {
                 add_stop(marks, stop);
@@ -123,7 +127,7 @@ static void add_stops_of_table(struct request_marks *marks, const struct scenari
 }
 
 /* The table has only the longest stop of each fault. This adds the others that users notice. */
-static void add_other_stops(struct request_marks *marks, struct run_requests *requests, sim_time end) {
+static void add_other_stops(struct request_marks *marks, struct run_requests *requests, sim_time end, double least_s) {
     struct run_stops stops = {0};
     stops_find(requests, &(struct intervals){0}, &stops);
     for (uint32_t i = 0; i < marks->lane_count * ACCESS_COUNT; i++) {
@@ -131,13 +135,33 @@ static void add_other_stops(struct request_marks *marks, struct run_requests *re
         for (uint32_t k = 0; k < own->count; k++) {
             const struct outage it =
                 stops_longest(&(struct stops){&own->items[k], 1}, (struct interval){0, end}, end, 0);
-            if (it.length_s >= PAUSE_S) {
+            if (it.length_s >= least_s) {
                 add_stop(marks, (struct lane_stop){it.from_s, it.length_s, (uint8_t)(i / ACCESS_COUNT),
                                                    (uint8_t)(1 << i % ACCESS_COUNT), false, false});
             }
         }
     }
     stops_free(&stops);
+}
+
+/* The table has one column for all sides, so each side becomes a column here. */
+static void add_stops_of_sides(struct request_marks *marks, const struct run_requests *requests,
+                               const struct facts *facts, const uint8_t *client_lanes, sim_time end) {
+    struct run_requests of_sides = {0};
+    for (int access = 0; access < ACCESS_COUNT; access++) {
+        const struct request_list *list = &requests->of[0][access];
+        for (const struct noted_request *it = list->items; it < list->items + list->count; it++) {
+            request_list_add(&of_sides.of[client_lanes[facts->operations[it->operation].process]][access], it);
+        }
+    }
+    add_other_stops(marks, &of_sides, end, SHORT_STOP_S);
+    requests_free(&of_sides);
+}
+
+struct phrase lane_stop_words(const struct lane_stop *stop) {
+    static const char *const kinds[] = {[1 << ACCESS_READ] = "reads ", [1 << ACCESS_WRITE] = "writes ", [3] = ""};
+    return phrase_of("%s%s for %s", stop->is_cut_off ? kinds[stop->accesses] : "",
+                     stop->is_cut_off ? "not served" : "stopped", phrase_seconds(stop->length_s).text);
 }
 
 /* ---- Their figures ---- */
@@ -189,8 +213,10 @@ void request_marks_describe(struct request_marks *marks, const struct scenario *
     choice_setting_add(setting, scenario);
     uint32_t kept = 0;
     for (uint32_t i = 0; i < marks->stop_count; i++) { /* a table with a twin replaces one without */
-        if (!marks->stops[i].is_of_table) {
-            marks->stops[kept++] = marks->stops[i];
+        if (!marks->stops[i].is_of_table ||
+            marks->stops[i].length_s >= PAUSE_S) { /* a long one stands for one of the other stops too */
+            marks->stops[kept] = marks->stops[i];
+            marks->stops[kept++].is_of_table = false;
         }
     }
     marks->stop_count = kept;
@@ -282,7 +308,9 @@ struct request_marks *request_marks_of_run(const struct run *run, const struct f
         }
     }
     if (marks->lane_count == setting->region_count && facts->fault_count > 0) {
-        add_other_stops(marks, &requests, run->ended);
+        add_other_stops(marks, &requests, run->ended, PAUSE_S);
+    } else if (facts->fault_count > 0) {
+        add_stops_of_sides(marks, &requests, facts, lanes, run->ended);
     }
     request_marks_describe(marks, run->scenario, cells);
     requests_free(&requests);

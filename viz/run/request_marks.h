@@ -53,6 +53,8 @@ void request_marks_describe(struct request_marks *marks, const struct scenario *
                             const struct run_cells *cells);
 void request_marks_free(struct request_marks *marks);
 
+struct phrase lane_stop_words(const struct lane_stop *stop); /* "stopped for 1.3 s" */
+
 struct noted_request;
 struct request_mark request_mark_of(const struct noted_request *request);          /* in the first lane and group */
 uint32_t request_marks_first_from(const struct request_marks *marks, sim_time at); /* an index of `items` */

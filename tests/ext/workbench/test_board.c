@@ -399,6 +399,8 @@ START_TEST(the_timeline_has_the_lanes_of_the_plots) {
     ck_assert_ptr_nonnull(strstr(words_at(it, "lanes.1.picture"), "vermilion"));
     ck_assert_str_eq(words_at(it, "lanes.1.gaps.1.words"), "no requests");
     ck_assert_double_eq_tol(item_at(it, "lanes.1.gaps.1.from")->valuedouble, 16, 0.2);
+    ck_assert_str_eq(words_at(it, "lanes.1.stops.0.words"), "not served for 5 s");
+    ck_assert_double_eq(item_at(it, "lanes.1.stops.0.to")->valuedouble, 10);
     /* Tokyo sends 50 requests a second. Those of the cut wait, and so do those of the round trip before it. */
     ck_assert_double_eq_tol((double)it->board.course.waited, 50 * 5.15, 2);
     ck_assert_uint_eq(it->board.course.failed, it->board.course.waited);

@@ -34,6 +34,7 @@ struct board board_of(const struct run *run, const struct facts *facts, const st
  *   lanes     [{label, words}], with words for each slice.
  *             A strip has a `picture`, in SVG. One of requests has `gaps` [{from, to, words}], and the scenario's name
  *             of its `region`. One of a partition's side has a `summary`, and `ends`, the last time at which it exists.
+ *             The `stops` of requests have the form of gaps, with the longest first.
  *             A line has `values`, which are null where no request tells, and those of the run `before`. `most` is its
  *             top, and `scale` the same in words. The p99 is `partial` in slices in which more than 1% of the requests
  *             fail.

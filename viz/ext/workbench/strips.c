@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MOST_LANES = 5, WIDTH = 3 * COURSE_SLICES, HEIGHT = 14 };
+enum { MOST_LANES = 5, MOST_STOPS = 100, WIDTH = 3 * COURSE_SLICES, HEIGHT = 14 };
 
 static const struct rect whole = {0, 0, WIDTH, HEIGHT};
 
@@ -55,7 +55,7 @@ static void count_requests(const struct request_marks *marks, const struct cours
     }
 }
 
-static void put_gap(struct json_writer *json, sim_time from, sim_time until, const char *words) {
+static void put_span(struct json_writer *json, sim_time from, sim_time until, const char *words) {
     json_begin_object(json, NULL);
     json_put_seconds(json, "from", from);
     json_put_seconds(json, "to", until);
@@ -68,16 +68,30 @@ static void put_gaps(const struct facts *facts, uint32_t members, struct json_wr
     const struct request_marks *marks = facts->marks;
     sim_time last = facts->warmup;
     json_begin_array(json, "gaps");
-    put_gap(json, 0, facts->warmup, "warm-up");
+    put_span(json, 0, facts->warmup, "warm-up");
     for (uint32_t i = 0; i <= marks->count; i++) {
         const sim_time next = i < marks->count ? marks->items[i].invoked : facts->duration;
         if (i < marks->count && (members >> marks->items[i].lane & 1) == 0) {
             continue;
         }
         if (next - last >= facts->duration / 10) {
-            put_gap(json, last, next, "no requests");
+            put_span(json, last, next, "no requests");
         }
         last = next;
+    }
+    json_end(json);
+}
+
+static void put_stops(const struct request_marks *marks, uint32_t members, struct json_writer *json) {
+    uint32_t count = 0;
+    json_begin_array(json, "stops");
+    for (uint32_t i = 0; i < marks->stop_count && count < MOST_STOPS; i++) {
+        const struct lane_stop *stop = &marks->stops[i];
+        if (members == 1u << stop->lane) {
+            put_span(json, (sim_time)(stop->from_s * 1e9), (sim_time)((stop->from_s + stop->length_s) * 1e9),
+                     lane_stop_words(stop).text);
+            count++;
+        }
     }
     json_end(json);
 }
@@ -109,6 +123,7 @@ static void put_requests(const struct facts *facts, const struct course *course,
     }
     json_end(json);
     put_gaps(facts, members, json);
+    put_stops(facts->marks, members, json);
     json_end(json);
 }
 

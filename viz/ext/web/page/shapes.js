@@ -53,7 +53,7 @@
  *
  * @typedef {{label: string, words: string[], picture?: string, gaps?: {from: number, to: number, words: string}[], summary?: string,
  *     region?: string, ends?: number, values?: (number | null)[], before?: (number | null)[],
- *     most?: number, scale?: string, partial?: boolean[]}} Lane
+ *     most?: number, scale?: string, partial?: boolean[], stops?: {from: number, to: number, words: string}[]}} Lane
  * @typedef {{words: string, tone: string, moved: {label: string, before: string, after: string, tone: string}[]}} Change
  *
  * @typedef {object} Board A run as a whole.

@@ -58,6 +58,7 @@ export class Timeline {
         this.lanes = shape('svg', { preserveAspectRatio: 'none', 'aria-hidden': 'true' });
         this.summaries = element('div', undefined, 'summaries soft');
         this.gaps = element('div', undefined, 'gaps soft');
+        this.stops = element('div', undefined, 'stops');
         this.axis = element('div', undefined, 'axis soft');
         this.head = element('div', undefined, 'playhead');
         this.pointed = element('div', undefined, 'pointed'); /* a line below the pointer, with the values there */
@@ -78,9 +79,10 @@ export class Timeline {
         this.slider.onpointerup = this.slider.onpointercancel = () => clock.hold('slider', false);
         place.classList.add('timeline');
         place.append(group('div', 'bar', this.play, this.now, this.length, this.tools), this.labels,
-            group('div', 'lanes', this.bands, this.lanes, this.summaries, this.gaps, this.axis, this.head, this.pointed, this.slider));
+            group('div', 'lanes', this.bands, this.lanes, this.summaries, this.gaps, this.stops, this.axis, this.head, this.pointed, this.slider));
         new ResizeObserver(() => {
             this.fitBands();
+            this.fitStops();
             this.showAxis();
         }).observe(this.bands);
     }
@@ -101,6 +103,11 @@ export class Timeline {
             Object.assign(words.style, { left: percent(from), width: percent(length) });
             return length / (duration - this.from) >= GAP_ROOM ? [words] : [];
         }))));
+        this.stops.replaceChildren(...lanes.map(({ stops = [] }) => group('div', '', ...stops.map(({ from, to, words }) => {
+            const bracket = group('div', '', element('span', words));
+            Object.assign(bracket.style, { left: percent(from - this.from), width: percent(to - from) });
+            return bracket;
+        }))));
         this.lanes.parentElement?.style.setProperty('--lanes', String(lanes.length));
         this.lanes.setAttribute('viewBox', `${left} 0 ${WIDTH - left} ${Math.max(lanes.length, 1) * LANE}`);
         this.lanes.replaceChildren(...lanes.flatMap((lane, index) => lane.picture ? strip(lane.picture, index * LANE) : lines(lane, index * LANE)));
@@ -116,6 +123,7 @@ export class Timeline {
         }));
         this.play.disabled = this.slider.disabled = !board;
         this.fitBands();
+        this.fitStops();
         this.showAxis();
         this.showClock();
     }
@@ -156,6 +164,21 @@ export class Timeline {
             const own = words.getBoundingClientRect(), shift = Math.min(right - own.right, 0), fits = own.left + shift >= free;
             Object.assign(words.style, { translate: `${shift}px`, opacity: fits ? '' : '0' });
             if (fits) free = own.right + shift + 10;
+        }
+    }
+
+    /** A stop's words stand within its bracket, or else beside it. They hide no other stop; the longest comes first. */
+    fitStops() {
+        for (const lane of this.stops.children) {
+            const room = lane.getBoundingClientRect(), taken = [...lane.children].map(bracket => bracket.getBoundingClientRect());
+            lane.querySelectorAll('span').forEach((words, index) => {
+                const own = taken[index], width = words.offsetWidth;
+                const within = own.width > width + 8 ? [own.left + (own.width - width) / 2] : [];
+                const left = [...within, own.right + 4, own.left - 4 - width].find(x => x >= room.left && x + width <= room.right
+                    && taken.every(other => other === own || other.right <= x || other.left >= x + width));
+                Object.assign(words.style, { left: `${(left ?? own.left) - own.left}px`, visibility: left === undefined ? 'hidden' : '' });
+                if (left !== undefined) taken.push(new DOMRect(left, 0, width, 0));
+            });
         }
     }
 
