@@ -125,6 +125,7 @@ viz_sources = [
   'run/facts.c',
   'run/fade.c',
   'run/flights.c',
+  'run/key_story.c',
   'run/message_causes.c',
   'run/message_names.c',
   'run/pace.c',

@@ -169,8 +169,7 @@ static bool draw_states(struct canvas *canvas, struct rect area, struct disc nod
 
 void violation_draw_marks(struct canvas *canvas, struct rect area, const struct counterexample *it) {
     const struct disc node = find_node(canvas, area, it->node), culprit = find_node(canvas, area, it->culprit);
-    const struct disc subject = it->culprit != NODE_NONE ? culprit : node;
-    struct line arrow = {subject.at, subject.at};
+    struct line arrow = {culprit.at, culprit.at};
     if (culprit.radius > 0) {
         canvas_circle(canvas, culprit.at.x, culprit.at.y, culprit.radius - 2, pen_line(INK_VERMILION, 5));
     }
@@ -178,8 +177,8 @@ void violation_draw_marks(struct canvas *canvas, struct rect area, const struct 
         arrow = draw_message(canvas, area, find_node(canvas, area, it->message.from), node,
                              message_name(it->message.type).text);
     }
-    for (int turn = 0; turn < 4 && subject.radius > 0 && it->state_count > 0; turn++) {
-        if (draw_states(canvas, area, subject, it->states, turn < 2 ? it->state_count : 1,
+    for (int turn = 0; turn < 4 && culprit.radius > 0 && it->state_count > 0; turn++) {
+        if (draw_states(canvas, area, culprit, it->states, turn < 2 ? it->state_count : 1,
                         turn % 2 == 0 ? WIDEST_CARD : NARROW_CARD, arrow)) {
             break;
         }

@@ -7,6 +7,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 static struct run *repeat(const struct run *run, const struct scenario *scenario) {
     return run_prepare(scenario, &(struct run_options){.tie_salt = run->options.tie_salt});
@@ -14,9 +15,10 @@ static struct run *repeat(const struct run *run, const struct scenario *scenario
 
 /* ---- Illegal steps ---- */
 
-bool blame_find_step(const struct run *run, sim_time harm, struct illegal_step *step) {
+static bool find_step(const struct run *run, const struct scenario *original, sim_time harm,
+                      struct illegal_step *step) {
     struct expectation steps = {.kind = EXPECT_CHECK, .subject = "raft-steps"}; /* any of them switches on all rules */
-    struct scenario scenario = *run->scenario;
+    struct scenario scenario = *original;
     scenario.expectations = &steps;
     scenario.expectation_count = 1;
     struct run *again = repeat(run, &scenario);
@@ -31,6 +33,10 @@ bool blame_find_step(const struct run *run, sim_time harm, struct illegal_step *
     }
     run_free(again);
     return step->rule != NULL;
+}
+
+bool blame_find_step(const struct run *run, sim_time harm, struct illegal_step *step) {
+    return find_step(run, run->scenario, harm, step);
 }
 
 /* ---- Early replies ---- */
@@ -127,23 +133,72 @@ const struct operation *blame_find_early_reply(const struct run *run, const stru
 
 /* ---- Faults ---- */
 
-bool blame_spares_faults(const struct run *run, const struct operation *const *operations, uint32_t count,
-                         sim_time at) {
-    struct scenario scenario = *run->scenario;
-    scenario.fault_count = scenario.expectation_count = 0;
-    struct run *again = repeat(run, &scenario);
-    run_advance(again, at, UINT64_MAX);
+static bool has_same_operations(struct run *again, const struct symptom *symptom) {
+    run_advance(again, symptom->at, UINT64_MAX);
     const struct history *history = load_history(again->load);
     uint32_t same = 0;
     for (uint32_t k = 0; k < history->count; k++) {
         const struct operation *it = &history->operations[k];
-        for (uint32_t i = 0; i < count; i++) {
-            const struct operation *own = operations[i];
+        for (uint32_t i = 0; i < symptom->operation_count; i++) {
+            const struct operation *own = symptom->operations[i];
             const bool ends_alike =
                 it->completed == own->completed && it->outcome == own->outcome && it->result == own->result;
-            same += it->process == own->process && it->sequence == own->sequence && (ends_alike || own->completed > at);
+            same += it->process == own->process && it->sequence == own->sequence &&
+                    (ends_alike || own->completed > symptom->at);
         }
     }
-    run_free(again);
-    return same == count;
+    return same == symptom->operation_count;
+}
+
+static bool has_same_result(struct run *again, const struct run_check *check) {
+    run_until(again, again->scenario->duration);
+    run_conclude(again);
+    for (const struct run_check *it = again->checks; it < again->checks + again->check_count; it++) {
+        if (it->result.verdict == VERDICT_VIOLATED && it->result.at == check->result.at &&
+            strcmp(it->result.detail, check->result.detail) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Expectations may refer to a fault, so it stays in the scenario, but never begins. */
+static bool appears_without(const struct run *run, const struct symptom *symptom, const bool *is_spared) {
+    struct scenario scenario = *run->scenario;
+    struct fault_config *faults = memory_new(scenario.fault_count, sizeof *faults);
+    for (uint32_t i = 0; i < scenario.fault_count; i++) {
+        faults[i] = scenario.faults[i];
+        faults[i].at = is_spared[i] ? SIM_NEVER / 4 : faults[i].at;
+    }
+    scenario.faults = faults;
+    bool appears;
+    if (symptom->deed.text[0] != '\0') {
+        struct illegal_step step;
+        appears = find_step(run, &scenario, symptom->at, &step) && step.deed.at == symptom->at &&
+                  strcmp(step.deed.text, symptom->deed.text) == 0;
+    } else {
+        struct run *again = repeat(run, &scenario);
+        appears =
+            symptom->operation_count > 0 ? has_same_operations(again, symptom) : has_same_result(again, symptom->check);
+        run_free(again);
+    }
+    free(faults);
+    return appears;
+}
+
+/* The latest faults are tried first, because a story has room only for them. */
+void blame_spare_faults(const struct run *run, const struct symptom *symptom, bool *is_spared) {
+    enum { MOST_REPEATS = 8, MOST_EVENTS = 4000000 /* of all repeats after the first: a few seconds */ };
+    bool *is_tried = memory_new(run->scenario->fault_count + (size_t)1, sizeof *is_tried);
+    uint64_t repeats = 0;
+    for (uint32_t i = cluster_occurrence_count(run->cluster);
+         i-- > 0 && repeats < MOST_REPEATS && repeats * run->events <= MOST_EVENTS;) {
+        const struct fault_occurrence *it = cluster_occurrence(run->cluster, i);
+        if (it->start <= symptom->at && !is_tried[it->fault]) {
+            is_tried[it->fault] = is_spared[it->fault] = true;
+            is_spared[it->fault] = appears_without(run, symptom, is_spared);
+            repeats++;
+        }
+    }
+    free(is_tried);
 }

@@ -4,6 +4,7 @@
 
 #include "sim/check/invariant/illegal_step.h"
 #include "sim/run/run.h"
+#include "sim/run/words/phrase.h"
 
 /* Judges the rules about steps until `harm`, whether the scenario lists them or not. The first broken rule counts,
  * because others may break as a result. Its last breach is the nearest to the harm. False: none is broken. */
@@ -14,7 +15,17 @@ bool blame_find_step(const struct run *run, sim_time harm, struct illegal_step *
 const struct operation *blame_find_early_reply(const struct run *run, const struct operation *const *operations,
                                                uint32_t count, struct illegal_step *step);
 
-/* Whether a run without faults gives these operations the same times and results until `at`. */
-bool blame_spares_faults(const struct run *run, const struct operation *const *operations, uint32_t count, sim_time at);
+/* How to recognise a violation in another run: by its step, or else by these operations, or else by its check. */
+struct symptom {
+    sim_time at;
+    const struct operation *operations[VERDICT_EVENTS];
+    uint32_t operation_count;
+    struct phrase deed; /* of the step, as its rule words it; may be "" */
+    const struct run_check *check;
+};
+
+/* Sets a flag for each fault of the scenario, so that the symptom also appears without all flagged ones. It repeats the
+ * run a few times at most, so a fault without a flag may be needless too. */
+void blame_spare_faults(const struct run *run, const struct symptom *symptom, bool *is_spared);
 
 #endif

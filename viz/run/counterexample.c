@@ -12,6 +12,7 @@
 #include "sim/run/words/goals.h"
 #include "sim/run/words/names.h"
 #include "viz/run/blame.h"
+#include "viz/run/key_story.h"
 #include "viz/run/message_names.h"
 
 #include <assert.h>
@@ -28,10 +29,15 @@ static struct phrase named(const struct run *run, struct phrase words) {
     return words;
 }
 
-static void add_cause(struct counterexample *it, sim_time at, bool is_violation, struct phrase words) {
-    struct story_line line = {.at = at, .is_violation = is_violation};
+void counterexample_add_cause(struct counterexample *it, sim_time at, bool is_named, struct phrase words) {
+    struct story_line line = {.at = at, .is_violation = is_named};
     snprintf(line.text, sizeof line.text, "%.*s", (int)sizeof line.text - 1, words.text);
     story_insert(&it->causes, &line);
+}
+
+/* A page has no room for a second large run. */
+static bool can_repeat(void) {
+    return !range_is_scarce() || room_for_state() <= range_affordable(ROOM_FOR_STATE);
 }
 
 static struct phrase first_line(const struct run *run, const struct run_check *check) {
@@ -50,10 +56,10 @@ static void tell_step(struct counterexample *it, const struct run *run, const st
     it->is_of_step = true;
     it->node = step->node;
     it->culprit = step->culprit;
-    add_cause(it, it->at, true, it->headline);
+    counterexample_add_cause(it, it->at, true, it->headline);
     for (const struct step_sentence *fact = step->facts; fact < step->facts + step->fact_count; fact++) {
         if (fact->at >= 0) {
-            add_cause(it, fact->at, true, named(run, phrase_of("%s", fact->text)));
+            counterexample_add_cause(it, fact->at, true, named(run, phrase_of("%s", fact->text)));
         } else if (step->culprit == step->node || it->state_count == 0) { /* the others are not about the culprit */
             it->states[it->state_count++] = named(run, phrase_of("%s", fact->text));
         }
@@ -92,7 +98,7 @@ static void tell_nodes(struct counterexample *it, const struct run *run, const s
     }
     const struct verdict_event *earlier = &result->events[1];
     if (result->event_count > 1 && !earlier->is_client && earlier->who < facts->node_count && words != NULL) {
-        add_cause(it, earlier->at, true, phrase_of("%s %s", fact_node_name(facts, earlier->who), words));
+        counterexample_add_cause(it, earlier->at, true, phrase_of("%s %s", fact_node_name(facts, earlier->who), words));
     }
 }
 
@@ -155,14 +161,11 @@ static struct phrase operation_words(const struct run *run, const struct facts *
     const char *node = it->served_by < facts->node_count ? fact_node_name(facts, it->served_by) : "the system";
     const struct phrase what =
         it->kind == OP_WRITE ? phrase_of("%s (%s)", asked, value_words(run, it).text) : phrase_of("%s", asked);
-    if (is_over && (it->kind == OP_POST || it->kind == OP_LOAD)) {
-        return phrase_of("%s %s", node, it->kind == OP_POST ? "acknowledges the post" : "serves the page");
-    }
     if (!is_over) {
         return phrase_of("client %u begins a %s, which is not acknowledged", it->process + 1, what.text);
     }
     if (it->kind == OP_READ) {
-        return phrase_of("%s answers client %u's %s with %s; it was sent %s before", node, it->process + 1, asked,
+        return phrase_of("%s answers client %u's %s with %s, after %s", node, it->process + 1, asked,
                          value_words(run, it).text, phrase_time(it->completed - it->invoked).text);
     }
     return phrase_of("%s %s client %u's %s", node, operation_kinds[it->kind].reads ? "answers" : "acknowledges",
@@ -191,11 +194,10 @@ static void tell_read(struct counterexample *it, const struct run *run, const st
             rival = other;
         }
     }
-    const struct phrase value = value_words(run, read), other = rival != NULL ? value_words(run, rival) : value;
-    it->states[it->state_count++] = phrase_of("It answered the read with %s", value.text);
     if (rival == NULL) {
         return;
     }
+    const struct phrase value = value_words(run, read), other = value_words(run, rival);
     it->explanation = (struct phrase){""};
     const struct phrase start = phrase_of("A read of key %" PRIu64 " returns", read->key);
     if (rival->kind == OP_WRITE) {
@@ -208,28 +210,26 @@ static void tell_read(struct counterexample *it, const struct run *run, const st
     }
 }
 
-static void tell_operations(struct counterexample *it, const struct run *run, const struct facts *facts) {
+/* A wrong read follows from its operations alone, so they become the symptom. */
+static void tell_operations(struct counterexample *it, const struct run *run, const struct facts *facts,
+                            const struct key_story *key, struct symptom *symptom) {
     enum { MOST_TOLD = 7 };
-    const struct operation *operations[VERDICT_EVENTS];
-    const uint32_t count = find_operations(facts, &it->result, operations);
-    for (uint32_t i = count; i-- > 0 && count - i <= MOST_TOLD;) {
+    const struct operation *const *operations = key->operations;
+    for (uint32_t i = key->count; i-- > 0 && key->count - i <= MOST_TOLD;) {
         const struct operation *operation = operations[i];
         const bool is_over = operation->outcome == OUTCOME_OK && operation->completed <= it->at;
-        add_cause(it, is_over ? operation->completed : operation->invoked, true,
-                  operation_words(run, facts, operation, is_over));
-        if (is_over && operation->completed == it->at && operation->kind == OP_READ && it->state_count == 0) {
+        counterexample_add_cause(it, is_over ? operation->completed : operation->invoked, true,
+                                 phrase_of("%s%s", operation_words(run, facts, operation, is_over).text,
+                                           is_over ? key_story_holders(key, operation).text : ""));
+        if (is_over && operation->completed == it->at && operation->kind == OP_READ && symptom->operation_count == 0) {
             it->node = operation->served_by < facts->node_count ? operation->served_by : NODE_NONE;
-            tell_read(it, run, operation, operations, count);
+            tell_read(it, run, operation, operations, key->count);
+            symptom->operation_count = key->count;
         }
     }
 }
 
 /* ---- From the harm to the step ---- */
-
-/* A page has no room for a second large run. */
-static bool can_repeat(void) {
-    return !range_is_scarce() || room_for_state() <= range_affordable(ROOM_FOR_STATE);
-}
 
 static int by_completion(const void *a, const void *b) {
     const struct operation *one = *(const struct operation *const *)a, *other = *(const struct operation *const *)b;
@@ -238,7 +238,7 @@ static int by_completion(const void *a, const void *b) {
 
 /* Among the writes that the check names, or among all if it names none. */
 static bool find_early_reply(const struct counterexample *it, const struct run *run, const struct facts *facts,
-                             struct illegal_step *step) {
+                             struct illegal_step *step, struct symptom *symptom) {
     const struct operation **writes =
         memory_new(facts->operation_count + (size_t)VERDICT_EVENTS, sizeof(const struct operation *));
     const uint32_t named_count = find_operations(facts, &it->result, writes);
@@ -251,20 +251,27 @@ static bool find_early_reply(const struct counterexample *it, const struct run *
         }
     }
     qsort(writes, count, sizeof(const struct operation *), by_completion);
-    const bool is_found = count > 0 && blame_find_early_reply(run, writes, count, step) != NULL;
+    const struct operation *found = count > 0 ? blame_find_early_reply(run, writes, count, step) : NULL;
+    if (found != NULL) {
+        symptom->operations[0] = found;
+        symptom->operation_count = 1;
+    }
     free(writes);
-    return is_found;
+    return found != NULL;
 }
 
 /* Only Raft and Paxos have rules about steps. With several systems, a step of one may not cause the harm. */
-static void go_back_to_step(struct counterexample *it, const struct run *run, const struct facts *facts) {
+static void go_back_to_step(struct counterexample *it, const struct run *run, const struct facts *facts,
+                            struct symptom *symptom) {
     struct illegal_step step;
     if (!can_repeat() || facts->system_count > 1 ||
         !text_has_word("raft paxos", run->scenario->systems[0].model->name)) {
         return;
     }
     const bool is_of_clients = check_find(it->check->name)->evidence != CHECK_PROBES;
-    if (!blame_find_step(run, it->at, &step) && !(is_of_clients && find_early_reply(it, run, facts, &step))) {
+    if (blame_find_step(run, it->at, &step)) {
+        symptom->deed = phrase_of("%s", step.deed.text);
+    } else if (!is_of_clients || !find_early_reply(it, run, facts, &step, symptom)) {
         return;
     }
     const struct phrase harm = is_of_clients ? phrase_of("%s.", it->headline.text) : it->explanation;
@@ -276,13 +283,37 @@ static void go_back_to_step(struct counterexample *it, const struct run *run, co
     it->explanation = phrase_of("Harm follows %s: %s", when.text, harm.text);
 }
 
-static bool is_time_of_fault(const struct facts *facts, sim_time at) {
-    for (uint32_t i = 0; i < facts->fault_count; i++) {
-        if (facts->faults[i].from == at || facts->faults[i].until == at) {
-            return true;
+/* ---- Faults and elections ---- */
+
+static void add_events(struct counterexample *it, const struct run *run, const struct symptom *symptom,
+                       bool is_of_one_key) {
+    bool *is_spared = memory_new(run->scenario->fault_count + (size_t)1, sizeof *is_spared);
+    /* The events of other systems, such as real servers, do not tell how long a repeat takes. */
+    const char *model =
+        run->scenario->systems[it->check->system < run->scenario->system_count ? it->check->system : 0].model->name;
+    if (can_repeat() && text_has_word("raft paxos quorum feed", model)) {
+        blame_spare_faults(run, symptom, is_spared);
+    }
+    struct text words = {0};
+    text_add(&words, "%s\n", it->headline.text);
+    for (uint32_t i = 0; i < it->causes.count; i++) {
+        text_add(&words, "%s\n", it->causes.lines[i].text);
+    }
+    for (uint32_t i = 0; i < it->state_count; i++) {
+        text_add(&words, "%s\n", it->states[i].text);
+    }
+    /* A leader's step belongs to its term. */
+    for (uint32_t i = 0; i < measures_leadership_count(run->measures) && it->is_of_step; i++) {
+        const struct leadership *led = measures_leadership(run->measures, i);
+        if (led->leader == it->node && led->from <= it->at && it->at <= led->until) {
+            text_add(&words, "%s %" PRIu64 "\n", story_round_name(run->scenario, it->node), led->term);
         }
     }
-    return false;
+    const bool is_of_nodes = it->is_of_step || check_find(it->check->name)->evidence == CHECK_PROBES;
+    story_add_causes(run, &(struct story_causes){it->at, is_spared, words.bytes, is_of_nodes, is_of_one_key},
+                     &it->causes);
+    text_free(&words);
+    free(is_spared);
 }
 
 /* The same words come again, or the check tells of the same node at the same moment. */
@@ -291,24 +322,19 @@ static bool is_repeated(const struct story_line *line, const struct story_line *
     return strcmp(line->text, later->text) == 0 || (later->is_violation && later->at == line->at && has_same_subject);
 }
 
-/* A fault is no cause if the same happens without it. Of a line that repeats, the last is enough. The headline already
- * has the words of the last line. */
-static void trim_causes(struct counterexample *it, const struct run *run, const struct facts *facts) {
-    const struct operation *operations[VERDICT_EVENTS];
-    const bool is_of_read =
-        !it->is_of_step && it->state_count > 0 && facts->fault_count > 0 && facts->faults[0].from <= it->at;
-    const bool spares_faults =
-        is_of_read && can_repeat() &&
-        blame_spares_faults(run, operations, find_operations(facts, &it->result, operations), it->at);
+/* Of a line that repeats, the last is enough. The headline already has the words of the last line. */
+static void trim_causes(struct counterexample *it) {
     struct story *causes = &it->causes;
     uint32_t kept = 0;
     for (uint32_t i = 0; i < causes->count; i++) {
-        bool is_needless = spares_faults && is_time_of_fault(facts, causes->lines[i].at);
+        bool is_needless = false;
         for (uint32_t later = i + 1; later + 1 < causes->count; later++) {
             is_needless = is_needless || is_repeated(&causes->lines[i], &causes->lines[later]);
         }
         if (causes->lines[i].is_violation || !is_needless) {
             causes->lines[kept++] = causes->lines[i];
+        } else {
+            causes->lines[i + 1].left_out += causes->lines[i].left_out;
         }
     }
     assert(kept > 0);
@@ -357,24 +383,33 @@ struct counterexample *counterexample_of(const struct run *run, const struct fac
     it->result = *result;
     it->at = time_of(run, &earliest);
     it->node = it->culprit = NODE_NONE;
+    struct symptom symptom = {.check = first};
+    bool is_of_one_key = false;
     if (check_is_of_steps(row)) {
         const struct illegal_step *step = steps_illegal(run->invariants[first->system], (enum step_check)row->variant);
         assert(step != NULL);
         tell_step(it, run, step);
+        symptom.deed = phrase_of("%s", step->deed.text);
     } else {
         it->headline = phrase_capital(missed.text, run->scenario);
         it->explanation = first_line(run, &earliest);
         it->rule = phrase_of("The rule: %c%s.", tolower((unsigned char)row->meaning[0]), row->meaning + 1);
-        add_cause(it, it->at, true, it->explanation); /* it names the nodes whose events count */
-        if (is_of_clients) {
-            tell_operations(it, run, facts);
-        } else {
+        counterexample_add_cause(it, it->at, true, it->explanation); /* it names the nodes whose events count */
+        struct key_story key = {run, facts, symptom.operations, find_operations(facts, result, symptom.operations),
+                                NULL};
+        is_of_one_key = can_repeat() && key_story_watch(&key, it);
+        if (!is_of_clients) {
             tell_nodes(it, run, facts);
+        } else if (!key_story_tell_page(&key, it)) {
+            tell_operations(it, run, facts, &key, &symptom);
         }
-        go_back_to_step(it, run, facts);
+        key_story_tell_replicas(&key, it);
+        stage_log_free(key.log);
+        go_back_to_step(it, run, facts, &symptom);
     }
-    story_add_causes(run, it->at, row->evidence == CHECK_PROBES || it->is_of_step, &it->causes);
-    trim_causes(it, run, facts);
+    symptom.at = it->at;
+    add_events(it, run, &symptom, is_of_one_key);
+    trim_causes(it);
     return it;
 }
 
@@ -397,8 +432,8 @@ void counterexample_find_message(struct counterexample *it, const struct facts *
         const char *sender =
             it->message.from < facts->node_count ? fact_node_name(facts, it->message.from) : "a client";
         const sim_time after_its_causes = it->message.sent + (it->message.sent < it->at);
-        add_cause(it, after_its_causes, blames_sender,
-                  phrase_of("%s sends “%s” to %s", sender, message_name(it->message.type).text,
-                            fact_node_name(facts, it->node)));
+        counterexample_add_cause(it, after_its_causes, blames_sender,
+                                 phrase_of("%s sends “%s” to %s", sender, message_name(it->message.type).text,
+                                           fact_node_name(facts, it->node)));
     }
 }

@@ -16,8 +16,9 @@ struct counterexample {
     struct phrase headline, explanation, rule;   /* the explanation may be "" */
     node_id node;                                /* that took the wrong step, or gave the wrong reply; or NODE_NONE */
     node_id culprit;                             /* that has broken a rule; NODE_NONE: no rule names one */
-    struct phrase states[COUNTEREXAMPLE_STATES]; /* of `culprit`, or else of `node`; the first says most */
+    struct phrase states[COUNTEREXAMPLE_STATES]; /* of `culprit`; the first says most */
     uint32_t state_count;
+    const struct operation *page; /* of a feed: the load that is wrong; or NULL */
     bool has_message;
     struct message_transit message; /* that `node` was handling */
     struct story causes;            /* what led to it; the last line is the violation */
@@ -26,6 +27,9 @@ struct counterexample {
 /* Of the first violation that the scenario does not expect, or else of the first one. NULL: there is none, or the run
  * is of services, whose requests have a story of their own. free() the result. */
 struct counterexample *counterexample_of(const struct run *run, const struct facts *facts);
+
+/* `is_named`: the check itself names this event. */
+void counterexample_add_cause(struct counterexample *it, sim_time at, bool is_named, struct phrase words);
 
 /* Adds the message, if it has none so far. The slice includes the moment of the violation. */
 void counterexample_find_message(struct counterexample *it, const struct facts *facts, const struct trace_slice *slice);

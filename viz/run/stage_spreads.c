@@ -21,7 +21,8 @@ struct stage_spread stage_spread_of(const struct stage *stage) {
     struct stage_spread spread = {0};
     for (uint32_t i = 0; i < stage->keyed.count; i++) {
         const struct stage_item *item = stage->keyed.items[i];
-        if (item->kind != STAGE_SPREAD) {
+        const bool is_old_attempt = item->failed != 0 && spread.last != NULL && spread.last->index > 0;
+        if (item->kind != STAGE_SPREAD || is_old_attempt) {
             continue;
         }
         if (spread.last == NULL) {

@@ -193,8 +193,12 @@ static double draw_causes(struct canvas *canvas, const struct player *player, st
          first > 0 && room >= line_height(canvas, &causes->lines[first - 1], area.width);) {
         room -= line_height(canvas, &causes->lines[--first], area.width);
     }
-    if (first > 0) {
-        draw_more(&listing, first, "earlier", causes->lines[first - 1].at);
+    uint32_t missing = first;
+    for (uint32_t i = 0; i < causes->count; i++) {
+        missing += causes->lines[i].left_out;
+    }
+    if (missing > 0) {
+        draw_more(&listing, missing, "not shown", causes->lines[first > 0 ? first - 1 : 0].at);
     }
     for (uint32_t i = first; i < causes->count && !is_full(&listing); i++) {
         const sim_time next = i + 1 < causes->count ? causes->lines[i + 1].at : SIM_NEVER;

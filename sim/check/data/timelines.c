@@ -77,6 +77,10 @@ static bool accuse(const struct feed_truth *truth, const struct page_of *page, c
     if (result->verdict != VERDICT_VIOLATED) {
         verdict_violate(result, VIOLATION_WRONG, page->load->completed);
         verdict_name_reply(result, page->load);
+        const struct feed_post *post = feed_history_find_post(&truth->feed, part->value);
+        if (post != NULL) {
+            verdict_name_sending(result, post->posted);
+        }
         snprintf(result->detail, sizeof result->detail, "the page that %s loaded at %s has post %" PRId64 " %s",
                  user_text(user, truth->feed.graph, page->load->key), verdict_time(at, page->load->invoked),
                  part->value, what);

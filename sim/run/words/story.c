@@ -19,7 +19,8 @@
 struct draft {
     struct story_line *lines;
     uint32_t count;
-    bool is_plain; /* without the names of faults and checks */
+    bool is_plain;         /* without the names of faults and checks */
+    const bool *is_spared; /* by fault: it gets no line; may be NULL */
 };
 
 static struct story_line *add_line(struct draft *draft, sim_time at) {
@@ -35,6 +36,9 @@ static void add_faults(const struct run *run, struct draft *draft) {
     for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
         const struct fault_occurrence *occurrence = cluster_occurrence(run->cluster, i);
         const struct fault_config *fault = &run->scenario->faults[occurrence->fault];
+        if (draft->is_spared != NULL && draft->is_spared[occurrence->fault]) {
+            continue;
+        }
         struct story_line *line = add_line(draft, occurrence->start);
         char does[200];
         story_fault(run, occurrence, does, sizeof does);
@@ -493,52 +497,98 @@ static const char *find_name(const char *text, const char *name) {
     return at;
 }
 
-/* Whether the line is about a single node, which no line of the violation names. */
-static bool is_of_bystander(const struct run *run, const struct story_line *line, const struct story *story) {
+/* The single node that a line is about; "": there is none. */
+static struct phrase subject_of(const struct run *run, const struct story_line *line) {
     for (node_id node = 0; node < run->scenario->node_count && strstr(line->text, " and ") == NULL; node++) {
         const struct phrase name = names_node(run->scenario, node);
-        if (find_name(line->text, name.text) != line->text) {
-            continue;
+        if (find_name(line->text, name.text) == line->text) {
+            return name;
         }
-        for (uint32_t i = 0; i < story->count; i++) {
-            if (story->lines[i].is_violation && find_name(story->lines[i].text, name.text) != NULL) {
-                return false;
-            }
-        }
-        return true;
     }
-    return false;
+    return (struct phrase){""};
 }
 
-/* Inserts the last lines of the draft until `at`, and frees it. */
-static void insert_last(const struct run *run, struct draft *draft, sim_time at, uint32_t most, bool is_of_all,
-                        struct story *story) {
+/* The first term or ballot in a line, such as "term 5"; "": there is none. */
+static struct phrase round_of(const struct story_line *line) {
+    const char *term = strstr(line->text, " term "), *at = term != NULL ? term : strstr(line->text, " ballot ");
+    return at != NULL ? phrase_of("%.*s", (int)strcspn(at + 1, ",)"), at + 1) : (struct phrase){""};
+}
+
+static bool is_unnamed(const struct story_causes *causes, struct phrase name) {
+    return name.text[0] != '\0' && find_name(causes->words, name.text) == NULL;
+}
+
+enum cause_kind { CAUSE_FAULT, CAUSE_LEADER, CAUSE_OTHER };
+
+/* `later`: the subjects of the lines of this kind that come after it. A node's last change of role explains the role
+ * that it has, but the first election of a run explains nothing. */
+static bool is_cause(const struct story_causes *causes, enum cause_kind kind, const struct story_line *line,
+                     struct phrase subject, const char *later) {
+    if (kind == CAUSE_FAULT) {
+        return !causes->is_of_nodes || !is_unnamed(causes, subject); /* clients do not see which node failed */
+    }
+    if (is_unnamed(causes, subject) || line->is_peak) {
+        return false;
+    }
+    const struct phrase round = round_of(line);
+    if (kind == CAUSE_OTHER) {
+        return !is_unnamed(causes, round);
+    }
+    const bool is_last = find_name(later, subject.text) == NULL;
+    if (round.text[0] == '\0') {
+        return is_last;
+    }
+    return !is_unnamed(causes, round) || (is_last && line->rank != STORY_ROUTINE);
+}
+
+/* Inserts the last causes of the draft, and frees it. The first of them counts those that have no room. */
+static void insert_last(const struct run *run, const struct story_causes *causes, enum cause_kind kind,
+                        struct draft *draft, struct story *story) {
+    enum { MOST = 4 };
+    struct story_line kept[MOST];
+    uint32_t count = 0;
+    struct phrase later = {""};
     sort(draft);
-    for (uint32_t i = draft->count; i-- > 0 && most > 0 && story->count + 1 < STORY_LINES;) {
-        if (draft->lines[i].at > at) {
+    for (uint32_t i = draft->count; i-- > 0;) {
+        struct story_line *line = &draft->lines[i];
+        if (line->at > causes->at) {
             continue;
         }
-        use_names(run, &draft->lines[i], 1);
-        if (is_of_all || !is_of_bystander(run, &draft->lines[i], story)) {
-            story_insert(story, &draft->lines[i]);
-            most--;
+        use_names(run, line, 1);
+        const struct phrase subject = subject_of(run, line);
+        if (!is_cause(causes, kind, line, subject, later.text)) {
+            continue;
         }
+        later = phrase_of("%s%s, ", later.text, subject.text);
+        if (count < MOST && story->count + count + 1 < STORY_LINES) {
+            kept[count++] = *line;
+        } else {
+            (count > 0 ? &kept[count - 1] : &story->lines[0])->left_out++;
+        }
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        story_insert(story, &kept[i]);
     }
     free(draft->lines);
 }
 
-void story_add_causes(const struct run *run, sim_time at, bool is_of_nodes, struct story *story) {
-    enum { MOST_OF_FAULTS = 4, MOST_OF_NODES = 5, MOST_FOR_CLIENTS = 3 };
-    struct draft faults = {.is_plain = true}, others = {.is_plain = true};
+void story_add_causes(const struct run *run, const struct story_causes *causes, struct story *story) {
+    struct draft faults = {.is_plain = true, .is_spared = causes->is_spared};
+    struct draft leaders = {.is_plain = true}, others = {.is_plain = true};
     add_faults(run, &faults);
-    add_leaders(run, &others);
-    add_model_stories(run, &others);
-    if (is_of_nodes) {
-        add_votes(run, &others, at);
-        add_log_changes(run, &others, at);
+    add_leaders(run, &leaders);
+    if (!causes->is_of_one_key) {
+        add_model_stories(run, &others);
     }
-    insert_last(run, &faults, at, MOST_OF_FAULTS, !is_of_nodes, story); /* clients do not see which node failed */
-    insert_last(run, &others, at, is_of_nodes ? MOST_OF_NODES : MOST_FOR_CLIENTS, false, story);
+    if (causes->is_of_nodes) {
+        add_log_changes(run, &others, causes->at);
+    }
+    if (causes->is_of_nodes && (strstr(causes->words, "vot") != NULL || strstr(causes->words, "leaders") != NULL)) {
+        add_votes(run, &others, causes->at);
+    }
+    insert_last(run, causes, CAUSE_FAULT, &faults, story);
+    insert_last(run, causes, CAUSE_LEADER, &leaders, story);
+    insert_last(run, causes, CAUSE_OTHER, &others, story);
 }
 
 struct story_line *story_tell_all(const struct run *run, uint32_t *count) {

@@ -51,9 +51,17 @@ void story_tell_decided(const struct run *run, sim_time decided_at, struct story
 
 /* Adds a line in the order of time, before those of the same time. A full story stays as it is. */
 void story_insert(struct story *story, const struct story_line *line);
-/* Inserts the last faults and elections until `at`, in the words of story_tell_all. If `is_of_nodes`, also votes and
- * commits. It leaves room for one more line. */
-void story_add_causes(const struct run *run, sim_time at, bool is_of_nodes, struct story *story);
+
+struct story_causes {
+    sim_time at;
+    const bool *is_spared; /* by fault of the scenario: the violation also happens without it */
+    const char *words;     /* all that is said of the violation; they name its nodes and terms */
+    bool is_of_nodes;      /* so votes and changes of logs count */
+    bool is_of_one_key;    /* so what models report of all keys does not count */
+};
+/* Inserts the last events that belong to a violation, in the words of story_tell_all. It leaves room for one more line.
+ */
+void story_add_causes(const struct run *run, const struct story_causes *causes, struct story *story);
 
 const char *story_round_name(const struct scenario *scenario, node_id node); /* "term", or for Paxos "ballot" */
 

@@ -166,6 +166,7 @@ static void check_planted_bug(const char *path) {
     const struct story_line *last = &it->causes.lines[it->causes.count - 1];
     ck_assert_msg(it->causes.count > 1 && last->is_violation && last->at == it->at, "%s", path);
     check_ring(path, run->scenario, it);
+    ck_assert_msg(it->culprit != NODE_NONE || it->state_count == 0, "%s marks a node that broke no rule", path);
     if (check_is_of_steps(check_find(it->check->name))) {
         ck_assert_msg(it->node == it->check->result.events[0].who && it->state_count > 0, "%s", path);
     }
@@ -242,6 +243,68 @@ START_TEST(it_opens_at_the_first_stale_read_and_accuses_no_node) {
     }
     ck_assert_uint_eq(player->loaded->counterexample->culprit, NODE_NONE);
     ck_assert_uint_eq(player->script->key, player->loaded->counterexample->result.keys[0]);
+    player_free(player);
+}
+END_TEST
+
+static bool has_cause(const struct player *player, const char *words) {
+    const struct story *causes = &player->loaded->counterexample->causes;
+    for (uint32_t i = 0; i < causes->count; i++) {
+        if (strstr(causes->lines[i].text, words) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The leader steps down because of the cut. Raft does not read the wall clock. */
+START_TEST(only_the_fault_that_is_needed_is_a_cause) {
+    struct player *player = open_text(
+        "{\"version\": 2, \"duration\": \"8s\", \"systems\": {\"store\": {\"model\": \"raft\", \"nodes\": 3, "
+        "\"placement\": [\"us-east-1\", \"us-west-2\", \"eu-west-1\"], \"params\": {\"leaders\": [\"us-east-1\"], "
+        "\"bug\": \"R18\"}}}, "
+        "\"workload\": {\"kind\": \"kv\", \"clients\": {\"us-east-1\": 2, \"eu-west-1\": 2}, \"keys\": {\"uniform\": "
+        "{\"count\": 20}}, \"arrivals\": {\"poisson\": \"100/s\"}}, "
+        "\"faults\": [{\"at\": \"0.5s\", \"clock-jump\": {\"of\": \"store\", \"by\": \"1ms\"}}, {\"at\": \"1s\", "
+        "\"partition\": {\"isolate\": \"us-east-1\"}}], \"expect\": [{\"check\": \"linearizable\"}]}");
+    ck_assert(has_cause(player, "is cut off") && has_cause(player, "Virginia is no longer leader"));
+    ck_assert(!has_cause(player, "clock") && !has_cause(player, "votes for") && !has_cause(player, "is elected"));
+    player_free(player);
+}
+END_TEST
+
+START_TEST(causes_follow_the_key_or_the_post) {
+    static const char *const cases[][2] = {{"quorum-Q02", "(as a hint)"},
+                                           {"quorum-Q03", "goes back from version"},
+                                           {"quorum-Q04", "it is on no replica"},
+                                           {"quorum-Q06", "drops its hint"},
+                                           {"feed-F01", "asks to follow"},
+                                           {"feed-F02", "has pushed the post"},
+                                           {"feed-early-acknowledgement", "crashes"},
+                                           {"feed-two-counts", "is not pushed"},
+                                           {"feed-unsure-job", "no node begins to push it"}};
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct player *player = open_file(phrase_of("../results/bugs/%s.json", cases[i][0]).text, "title=A run");
+        const struct operation *page = player->loaded->counterexample->page;
+        ck_assert_msg(has_cause(player, cases[i][1]), "%s", cases[i][0]);
+        ck_assert(page == NULL || says(player, phrase_of("The page of user %u, at", (unsigned)page->key).text));
+        player_free(player);
+    }
+}
+END_TEST
+
+START_TEST(the_lane_of_a_side_has_its_stop) {
+    struct player *player = open_text(
+        "{\"version\": 2, \"duration\": \"6s\", \"systems\": {\"store\": {\"model\": \"quorum\", \"nodes\": 3}}, "
+        "\"workload\": {\"kind\": \"kv\", \"clients\": 2, \"arrivals\": {\"poisson\": \"400/s\"}}, "
+        "\"faults\": [{\"at\": \"1s\", \"for\": \"3s\", \"partition\": {\"groups\": [[\"store/1\", {\"clients\": "
+        "\"store/1\"}], "
+        "[\"store/2\", \"store/3\", {\"clients\": \"store/2\"}]]}}]}");
+    const struct request_marks *marks = player->loaded->facts->marks;
+    ck_assert(marks->lane_count == 2 && marks->stop_count >= 1);
+    ck_assert_str_eq(marks->lanes[marks->stops[0].lane].name.text, "side store/1");
+    ck_assert_double_eq_tol(marks->stops[0].length_s, 3, 0.1);
+    ck_assert(says(player, "stopped for 3"));
     player_free(player);
 }
 END_TEST
@@ -359,6 +422,9 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, the_voter_without_a_disk_is_the_culprit);
     tcase_add_test(tests, a_rule_that_the_scenario_does_not_list_names_the_node);
     tcase_add_test(tests, it_opens_at_the_first_stale_read_and_accuses_no_node);
+    tcase_add_test(tests, only_the_fault_that_is_needed_is_a_cause);
+    tcase_add_test(tests, causes_follow_the_key_or_the_post);
+    tcase_add_test(tests, the_lane_of_a_side_has_its_stop);
     tcase_add_test(tests, stops_have_their_lengths_and_a_cut_log_its_rest);
     tcase_add_test(tests, a_written_value_has_one_name);
     tcase_add_test(tests, times_are_as_short_as_their_order_allows);

@@ -89,6 +89,7 @@ void stage_draw_versions(const struct stage_view *view, struct rect area);
 /* ---- Instead of the ring (stage_spread.c, stage_merge.c, stage_pages.c) ---- */
 
 void stage_draw_spread(const struct stage_view *view, struct rect area);
+const struct operation *stage_wrong_page(const struct stage_view *view); /* of a feed's violation; or NULL */
 void stage_draw_merge(const struct stage_view *view, struct rect area);
 void stage_draw_pages(const struct stage_view *view, struct rect area);
 void stage_draw_machines(const struct stage_view *view, struct rect area); /* of all systems */

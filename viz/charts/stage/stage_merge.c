@@ -56,8 +56,23 @@ static struct phrase note_of(const struct facts *facts, const struct stage_item 
     return phrase_of("merged by %s", name);
 }
 
+const struct operation *stage_wrong_page(const struct stage_view *view) {
+    return view->violation != NULL && view->stage->script->has_spreads ? view->violation->page : NULL;
+}
+
+static const struct stage_item *merge_of_page(const struct stage_view *view, const struct operation *page) {
+    const struct stage_span marks = view->stage->plain;
+    for (uint32_t i = marks.count; i-- > 0 && marks.items[i]->at >= page->invoked;) {
+        if (marks.items[i]->kind == STAGE_MERGE && stage_item_is_about(marks.items[i], page, view->facts->node_count)) {
+            return marks.items[i];
+        }
+    }
+    return NULL;
+}
+
 void stage_draw_merge(const struct stage_view *view, struct rect area) {
-    const struct stage_item *merge = stage_merge_of(view->stage);
+    const struct operation *wrong = stage_wrong_page(view);
+    const struct stage_item *merge = wrong != NULL ? merge_of_page(view, wrong) : stage_merge_of(view->stage);
     struct canvas *canvas = view->canvas;
     if (merge == NULL) {
         return;
@@ -65,7 +80,7 @@ void stage_draw_merge(const struct stage_view *view, struct rect area) {
     area = stage_draw_heading(view, area, phrase_of("The %s, at %.3f s", merge->text, fact_seconds(merge->at)).text,
                               false);
     area = stage_draw_legend(canvas, area, 1, "orange: pushed in advance · blue: fetched now");
-    const double height = fmin(area.height / 2, 44), left = area.width * 0.42;
+    const double height = fmin(area.height / 2, 44), left = fmin(area.width * 0.42, 220);
     const struct rect page = {area.x + left + 44, area.y + height - 20, area.width - left - 46, 32};
     draw_source(canvas, (struct rect){area.x, area.y, left, height - 2}, merge->title[0] != '\0', INK_ORANGE,
                 merge->title[0] != '\0' ? merge->title : "nothing was pushed");
@@ -75,12 +90,13 @@ void stage_draw_merge(const struct stage_view *view, struct rect area) {
     const struct point arrow[] = {{x - 26, y}, {x, y}, {NAN, NAN}, {x - 6, y - 5}, {x, y}, {x - 6, y + 5}};
     canvas_path(canvas, arrow, sizeof arrow / sizeof arrow[0], false, pen_line(INK_FAINT, 1.5));
     draw_parts(canvas, page, merge);
-    const struct phrase note = note_of(view->facts, merge);
+    const bool lacks_post = wrong != NULL && view->violation->result.kind != VIOLATION_WRONG;
+    const struct phrase note = lacks_post ? phrase_of("the post is not on it") : note_of(view->facts, merge);
     stage_draw_label(canvas, area,
                      (struct stage_label){{page.x, page.y + page.height + 11},
                                           ANCHOR_START,
                                           TYPE_AXIS,
-                                          merge->failed != 0 ? INK_VERMILION : INK_FAINT,
+                                          merge->failed != 0 || lacks_post ? INK_VERMILION : INK_FAINT,
                                           false},
                      note.text);
 }

@@ -57,6 +57,10 @@ static void draw_queue(const struct flow *flow) {
     double x = box.x + box.width - 4;
     canvas_rounded(canvas, box, 4, pen_fill(INK_AREA, 1));
     canvas_rounded(canvas, box, 4, pen_line(INK_LINE, 1.5));
+    name_below(flow, below, 0, INK_TEXT, "queue");
+    if (stage_wrong_page(flow->view) != NULL && flow->view->violation->result.kind != VIOLATION_STUCK) {
+        return; /* a lost post has left no mark, and would seem to wait here */
+    }
     if (last != NULL && last->failed == 0 && (last->is_hollow || is_moving(last))) {
         x -= box.width * 0.3;
         canvas_rounded(canvas, (struct rect){x, box.y + 4, box.width * 0.3, box.height - 8}, 3, pen_fill(flow->ink, 1));
@@ -66,7 +70,6 @@ static void draw_queue(const struct flow *flow) {
         canvas_rect(canvas, (struct rect){x, box.y + 4, 4, box.height - 8},
                     pen_fill(i < flow->spread.moving ? INK_SKY : INK_BLUE, 1));
     }
-    name_below(flow, below, 0, INK_TEXT, "queue");
     name_below(flow, below, 1, flow->spread.waiting > 0 ? INK_BLUE : INK_FAINT,
                phrase_of("%u wait", flow->spread.waiting).text);
     name_below(flow, below, 2, INK_FAINT, phrase_of("%u more on their way", flow->spread.moving).text);
@@ -110,8 +113,12 @@ static void draw_workers(const struct flow *flow) {
 /* Past the queue and the workers. */
 static void draw_bypass(const struct flow *flow) {
     const double top = flow->readers.y + 8;
-    const struct point way[] = {flow->author, {flow->author.x, top}, {flow->readers.x - 6, top}};
-    canvas_path(flow->view->canvas, way, 3, false, (struct pen){.ink = flow->ink, .width = 2, .alpha = 1, .dash = 5});
+    const struct point way[] = {flow->author,
+                                {flow->author.x, top},
+                                {flow->readers.x - 12, top},
+                                {flow->readers.x - 12, flow->author.y},
+                                {flow->readers.x, flow->author.y}};
+    canvas_path(flow->view->canvas, way, 5, false, (struct pen){.ink = flow->ink, .width = 2, .alpha = 1, .dash = 5});
     const struct rect room = {flow->area.x, flow->area.y, flow->workers_x - 18 - flow->area.x, flow->area.height};
     stage_draw_label(flow->view->canvas, room,
                      (struct stage_label){{flow->author.x + 8, top + 12}, ANCHOR_START, TYPE_AXIS, flow->ink, true},
@@ -136,11 +143,13 @@ static void draw_dot(const struct flow *flow, struct point at, double radius, do
 static void draw_readers(const struct flow *flow) {
     const struct stage *stage = flow->view->stage;
     const struct stage_item *last = flow->spread.last;
-    const struct rect box = flow->readers;
+    struct rect box = flow->readers;
     const double room = fmax(fmin(MOST_DOTS, box.width * box.height / 100), 1);
     const double each = fmax(ceil((double)last->whole / room), 1), dots = ceil((double)last->whole / each);
     const double columns = fmax(ceil(sqrt(dots * box.width / box.height)), 1);
     const double step = fmin(fmin(box.width / columns, box.height / fmax(ceil(dots / columns), 1)), 26);
+    box.y += (box.height - ceil(dots / columns) * step) / 2;
+    box.height = ceil(dots / columns) * step;
     for (uint32_t i = 0; i < dots; i++) {
         const struct point at = {box.x + (fmod(i, columns) + 0.5) * step, box.y + (floor(i / columns) + 0.5) * step};
         draw_dot(flow, at, step * 0.34, (i + 0.5) / dots);
@@ -156,7 +165,8 @@ static void draw_readers(const struct flow *flow) {
         }
     }
     const struct point below = {box.x + columns * step / 2, box.y + box.height + 10};
-    const struct phrase count = phrase_of("%s %s", phrase_count((double)last->whole).text, last->legend);
+    const int letters = (int)strlen(last->legend) - (last->whole == 1 && phrase_ends_with(last->legend, "s"));
+    const struct phrase count = phrase_of("%s %.*s", phrase_count((double)last->whole).text, letters, last->legend);
     const struct phrase longer = phrase_of("%s; a dot is %s of them", count.text, phrase_count(each).text);
     const bool fits = each > 1 && canvas_measure(flow->view->canvas, TYPE_SMALL_STRONG, longer.text) < box.width;
     name_below(flow, below, 0, INK_TEXT, fits ? longer.text : count.text);
@@ -188,6 +198,9 @@ static void draw_curve(const struct stage_view *view, struct rect area, const st
     }
     for (uint32_t i = 0; i < stage->keyed.count && count + 2 <= MOST_POINTS; i++) {
         const struct stage_item *item = stage->keyed.items[i];
+        if (item->failed != 0 && count > 0) { /* an attempt that fails takes the item from no reader */
+            continue;
+        }
         const double x = plot.x + plot.width * (double)(item->at - thread->from) / length;
         const double y = plot.y + plot.height * (1 - fmin((double)item->index / fmax((double)item->whole, 1), 1));
         points[count] = (struct point){x, count > 0 ? points[count - 1].y : plot.y + plot.height};
@@ -224,7 +237,7 @@ void stage_draw_spread(const struct stage_view *view, struct rect area) {
         phrase_of("%s · filled dot: has it · %sring: reads now, in blue with it and in purple without",
                   badge != NULL ? badge->legend : "", flow.spread.earlier > 0 ? "red dot: got it twice · " : "")
             .text);
-    if (area.width >= CURVE_FROM) {
+    if (area.width >= CURVE_FROM && stage_wrong_page(view) == NULL) {
         const struct rect curve = {area.x + area.width * 0.76, area.y, area.width * 0.24, area.height};
         area.width *= 0.73;
         if (last != NULL) {
@@ -232,7 +245,11 @@ void stage_draw_spread(const struct stage_view *view, struct rect area) {
         }
     }
     flow.area = area = stage_draw_heading(
-        view, area, last != NULL ? phrase_of("One %s on its way", last->title).text : "", last != NULL);
+        view, area,
+        last != NULL
+            ? phrase_of(stage_wrong_page(view) != NULL ? "How far the %s got" : "One %s on its way", last->title).text
+            : "",
+        last != NULL);
     flow.readers = (struct rect){area.x + area.width * 0.64, area.y, area.width * 0.36, fmax(area.height - 20, 10)};
     flow.author = (struct point){area.x + area.width * 0.05, area.y + flow.readers.height / 2};
     flow.queue = (struct rect){area.x + area.width * 0.15, flow.author.y - 19, area.width * 0.18, 38};

@@ -6,7 +6,7 @@
 #include <math.h>
 #include <string.h>
 
-enum { SIDE_BY_SIDE_FROM = 640, LEAST_PART = 110, GAP = 28, ROUNDS_HEIGHT = 150 };
+enum { SIDE_BY_SIDE_FROM = 640, LEAST_PART = 110, GAP = 28, ROUNDS_HEIGHT = 150, TALLEST_MACHINES = 200 };
 
 /* Draws the text in at most `lines` lines. If it needs more, its last sentences are left out. */
 static void draw_fitting(struct canvas *canvas, struct rect area, uint32_t lines, enum type_style style, enum ink ink,
@@ -117,6 +117,11 @@ static double draw_feed_details(const struct stage_view *view, struct rect area)
 }
 
 double stage_draw_details(const struct stage_view *view, struct rect area) {
+    if (stage_wrong_page(view) != NULL) { /* the page is on the stage, and the other pages would distract from it */
+        area.height = fmin(area.height, TALLEST_MACHINES);
+        stage_draw_machines(view, area);
+        return area.height;
+    }
     if (view->stage->script->has_spreads) {
         return draw_feed_details(view, area);
     }
@@ -127,7 +132,10 @@ static void draw_nodes(const struct stage_view *view, struct rect area) {
     if (area.height < LEAST_PART / 2.0) {
         return;
     }
-    if (view->stage->script->has_spreads) {
+    if (stage_wrong_page(view) != NULL && area.height >= 2.5 * LEAST_PART) {
+        stage_draw_spread(view, split(&area, false, 0.6));
+        stage_draw_merge(view, area);
+    } else if (view->stage->script->has_spreads) {
         stage_draw_spread(view, area);
     } else {
         stage_draw_cluster(view, view->stage->script->system, area);
@@ -152,7 +160,7 @@ void stage_draw(const struct stage_view *view, struct rect area) {
     const bool has_details = is_feed || stage->script->has_versions || has_tallies(stage) ||
                              stage_find(stage, STAGE_CELL, NODE_NONE) != NULL;
     area = below_sentence(view, area);
-    if (!has_details || area.height < (is_wide ? LEAST_PART : 2 * LEAST_PART + 60)) {
+    if (!has_details || stage_wrong_page(view) != NULL || area.height < (is_wide ? LEAST_PART : 2 * LEAST_PART + 60)) {
         draw_nodes(view, area);
         return;
     }
