@@ -104,7 +104,8 @@ export class Timeline {
             return length / (duration - this.from) >= GAP_ROOM ? [words] : [];
         }))));
         this.stops.replaceChildren(...lanes.map(({ stops = [] }) => group('div', '', ...stops.map(({ from, to, words }) => {
-            const bracket = group('div', '', element('span', words));
+            const split = words.lastIndexOf('for ') + 'for '.length; /* a narrow page shows only the length */
+            const bracket = group('div', '', group('span', '', element('b', words.slice(0, split)), words.slice(split)));
             Object.assign(bracket.style, { left: percent(from - this.from), width: percent(to - from) });
             return bracket;
         }))));
