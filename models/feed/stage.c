@@ -122,6 +122,9 @@ void feed_mark_page(const struct node *node, const struct feed *feed, const stru
         merge.index += load->reads[i].key != feed_key(FEED_LIST_FOLLOWEES, load->request.key) &&
                        load->reads[i].key != feed_key(FEED_LIST_TIMELINE, load->request.key);
     }
+    if (merge.index == 1) {
+        merge.legend = "author's list";
+    }
     for (uint32_t i = 0; posts != NULL && i < merge.whole; i++) {
         merge.members |= (uint64_t)(!has_timeline || !feed_is_pushed(node, feed, posts[i].key, load->request.key)) << i;
         merge.failed |= (uint64_t)(i > 0 && posts[i].value == posts[i - 1].value) << i;

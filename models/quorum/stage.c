@@ -106,6 +106,9 @@ void quorum_mark_stage(const struct quorum *quorum, struct inspector *to) {
         say(to, to->key, RANK_HINT, text, "That replica did not reply. It gets the hint when it can be reached again.");
     }
     snprintf(text, sizeof text, "Key %" PRIu64 " lives on the next %u nodes of the ring", to->key, quorum->replicas);
+    if (quorum->replicas == 1) {
+        snprintf(text, sizeof text, "Key %" PRIu64 " lives on the next node of the ring", to->key);
+    }
     say(to, to->key, RANK_RULE, text, "A read is sure to see a write only if one node replies to both.");
 }
 
