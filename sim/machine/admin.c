@@ -303,6 +303,12 @@ bool admin_is_busy(const struct cluster *cluster, const struct active_fault *act
     return is_busy;
 }
 
+/* The operator trusts the reply here too: the change of one member that the system has accepted goes on by itself. */
+static bool has_accepted_change(const struct active_fault *active, const struct system_config *config) {
+    return active->config->kind != FAULT_REPLACE && config->model->member == NULL &&
+           memchr(active->to + config->first_node, IS_OPEN, config->nodes) != NULL;
+}
+
 void admin_end(struct cluster *cluster, struct active_fault *active) {
     if (fault_kinds[active->config->kind].acts_on != FAULT_ON_MEMBERS) {
         return;
@@ -311,6 +317,7 @@ void admin_end(struct cluster *cluster, struct active_fault *active) {
     for (uint32_t system = 0; system < cluster->config->system_count; system++) {
         size_t count = list_nodes(cluster_system(cluster, system), active->from, targets);
         look_at_members(cluster, active, system, targets, count);
+        cluster->occurrences[active->occurrence].nodes += has_accepted_change(active, cluster_system(cluster, system));
     }
     arena_free(cluster->arena, targets, cluster->node_count * sizeof *targets);
 }
