@@ -139,7 +139,8 @@ static const struct {
     {"reserved system name", HEAD "'systems': {'leader': {'model': 'fake'}}}",
      "bad.json:2:13: systems.leader: 'leader' is a reserved word; expected another name\n"},
     {"bad system name", HEAD "'systems': {'a/b': {'model': 'fake'}}}",
-     "bad.json:2:13: systems.a/b: this is not a valid name; expected 1 to 100 letters, digits or any of - _ .\n"},
+     "bad.json:2:13: systems.a/b: this is not a valid name; expected 1 to 100 letters from a to z or A to Z, digits or "
+     "any of - _ .\n"},
     {"unknown parameter", SYSTEM("'params': {'hartbeat': '1ms'}"),
      "bad.json:3:12: systems.store.params: unknown key 'hartbeat'; expected one of count, real, share, flag, reads, "
      "heartbeat, election_timeout, batch, times; did you mean 'heartbeat'?\n"},

@@ -486,7 +486,9 @@ static bool check_unreserved(struct reader *reader, const cJSON *at, bool at_key
 bool reader_check_name(struct reader *reader, const cJSON *at, bool at_key, const char *name,
                        const char *const *reserved) {
     if (!is_made_of(name, NAME_SIGNS)) {
-        add_problem(reader, at, at_key, "this is not a valid name; expected 1 to 100 letters, digits or any of - _ .");
+        add_problem(
+            reader, at, at_key,
+            "this is not a valid name; expected 1 to 100 letters from a to z or A to Z, digits or any of - _ .");
         return false;
     }
     return check_unreserved(reader, at, at_key, name, reserved);
@@ -495,7 +497,8 @@ bool reader_check_name(struct reader *reader, const cJSON *at, bool at_key, cons
 bool reader_check_window_name(struct reader *reader, const cJSON *at, const char *name) {
     if (!is_made_of(name, NAME_SIGNS " ")) {
         return reader_fail(reader, at,
-                           "this is not a valid name; expected 1 to 100 letters, digits, inner spaces or any of - _ .");
+                           "this is not a valid name; expected 1 to 100 letters from a to z or A to Z, digits, inner "
+                           "spaces or any of - _ .");
     }
     return check_unreserved(reader, at, false, name, reader_window_words);
 }
