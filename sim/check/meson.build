@@ -60,6 +60,7 @@ sources = [
   'progress/stuck_nodes.c',
   'shared_history.c',
   'trait_values.c',
+  'relevance.c',
   'verdict.c',
 ]
 sources += ext_check

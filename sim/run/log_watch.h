@@ -19,8 +19,8 @@ struct log_watch {
     const struct cluster *cluster;
     struct log_place *places; /* by node */
     uint64_t *firsts;         /* by system: the highest index that a node has reached */
-    /* Votes, truncations, and each leader's first commit, in order. For a commit, `c` is the term of the entry, or 0.
-     */
+    /* Roles, votes, truncations, and each leader's first commit, in order. For a commit, `c` is the term of the entry,
+     * or 0. */
     struct probe *events;
     uint32_t event_count, event_capacity;
 };

@@ -51,6 +51,7 @@ run_sources = [
   'words/storm_words.c',
   'words/story.c',
   'words/story_fault.c',
+  'words/violation_story.c',
   'words/system_words.c',
   'words/trouble.c',
 ]

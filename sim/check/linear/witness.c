@@ -125,6 +125,10 @@ static void label(const struct operation *operation, const struct history *histo
     char value[VALUE_BYTES], expected[VALUE_BYTES];
     bool has_result = operation->outcome == OUTCOME_OK;
     const char *name = operation_name((enum operation_kind)operation->kind);
+    if (operation->kind == OP_WRITE && operation->value == 0 && has_own_values(history)) {
+        snprintf(text, WITNESS_LABEL_BYTES, "delete");
+        return;
+    }
     print_value(history, operation->value, value);
     switch ((enum operation_kind)operation->kind) {
     case OP_READ:

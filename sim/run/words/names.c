@@ -132,10 +132,28 @@ static struct phrase name_of_word(const struct run *run, const char *text, const
     return version > 0 ? phrase_of("version %u", version) : (struct phrase){""};
 }
 
+/* Clients delete a key by writing 0. Returns the number of bytes at `at` that it has put into other words. */
+static size_t add_deletion(const char *at, struct text *out) {
+    static const char *const words[][2] = {
+        {"write 0,", "delete,"}, {"write of 0 to key", "delete of key"}, {"wrote 0 to key", "deleted key"}};
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
+        if (strncmp(at, words[i][0], strlen(words[i][0])) == 0) {
+            text_add(out, "%s", words[i][1]);
+            return strlen(words[i][0]);
+        }
+    }
+    return 0;
+}
+
 void names_replace(const struct run *run, char *text, size_t size) {
     struct text changed = {0};
     bool is_quoted = false; /* quotes hold what people type */
     for (const char *at = text; *at != '\0';) {
+        const size_t replaced = is_quoted ? 0 : add_deletion(at, &changed);
+        if (replaced > 0) {
+            at += replaced;
+            continue;
+        }
         const size_t word = is_quoted ? 0 : word_length(at), length = word > 0 ? word : 1;
         const struct phrase name = word > 0 ? name_of_word(run, text, at, word) : (struct phrase){""};
         if (name.text[0] != '\0') {

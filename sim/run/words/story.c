@@ -10,6 +10,7 @@
 #include "sim/run/words/lagging_nodes.h"
 #include "sim/run/words/model_story.h"
 #include "sim/run/words/names.h"
+#include "sim/run/words/violation_story.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -346,7 +347,7 @@ static void choose_ends(const struct draft *draft, bool *is_kept) {
 
 /* With a violation: keeps what broke, and what came just before the first violation, preferring the lines of models;
  * the rest of the run is its consequence. If it is known when the failure was decided, also keeps what happened around
- * that moment. */
+ * that moment. Lines that are kept already stay. */
 static void choose_causes(const struct draft *draft, uint32_t first_violation, sim_time decided_at, bool *is_kept) {
     enum { MOST_VIOLATIONS = 3, BEFORE_DECISION = 2, FROM_DECISION = 4 };
     uint32_t room = STORY_LINES, decision = 0;
@@ -354,12 +355,17 @@ static void choose_causes(const struct draft *draft, uint32_t first_violation, s
         is_kept[i] = draft->lines[i].is_violation;
         room -= is_kept[i];
     }
+    for (uint32_t i = 0; i < first_violation; i++) {
+        room -= is_kept[i];
+    }
     while (decision < first_violation && draft->lines[decision].at < decided_at) {
         decision++;
     }
-    for (uint32_t i = 0; i < first_violation && decided_at > 0; i++) {
-        is_kept[i] = i + BEFORE_DECISION >= decision && i < decision + FROM_DECISION;
-        room -= is_kept[i];
+    for (uint32_t i = 0; i < first_violation && decided_at > 0 && room > 0; i++) {
+        if (!is_kept[i] && i + BEFORE_DECISION >= decision && i < decision + FROM_DECISION) {
+            is_kept[i] = true;
+            room--;
+        }
     }
     uint32_t of_models = room / 2;
     for (uint32_t i = first_violation; i-- > 0 && of_models > 0;) {
@@ -602,18 +608,33 @@ struct story_line *story_tell_all(const struct run *run, uint32_t *count) {
     return draft.lines;
 }
 
-void story_tell(const struct run *run, struct story *story) {
-    story_tell_decided(run, 0, story);
+/* Inserts a line that has to stay, no later than at the index `place`. */
+static void insert_kept(struct draft *draft, uint32_t place, const struct story_line *line, bool *is_kept) {
+    while (place > 0 && draft->lines[place - 1].at > line->at) {
+        place--;
+    }
+    add_line(draft, 0);
+    for (uint32_t i = draft->count - 1; i > place; i--) {
+        draft->lines[i] = draft->lines[i - 1];
+        is_kept[i] = is_kept[i - 1];
+    }
+    draft->lines[place] = *line;
+    is_kept[place] = true;
 }
 
-void story_tell_decided(const struct run *run, sim_time decided_at, struct story *story) {
+static void tell_with(const struct run *run, sim_time decided_at, const struct violation_story *own,
+                      struct story *story) {
     struct draft draft = {0};
     *story = (struct story){.without_lines = course_failures(run) > 0 ? "requests fail without any fault or peak"
                                                                       : "only normal load"};
-    const uint32_t first = add_all(run, decided_at, &draft);
-    bool *is_kept = memory_new(draft.count + (size_t)1, sizeof *is_kept);
+    uint32_t first = add_all(run, decided_at, &draft);
+    bool *is_kept = memory_new(draft.count + (size_t)VIOLATION_STORY_LINES, sizeof *is_kept);
+    for (uint32_t i = 0; i < own->count; i++) {
+        insert_kept(&draft, first++, &own->lines[i], is_kept);
+    }
     if (first < draft.count || decided_at > 0) {
-        choose_causes(&draft, first, decided_at > 0 ? decided_at : first_named_request(run), is_kept);
+        const sim_time began = own->lost_after > 0 ? own->lost_after : first_named_request(run);
+        choose_causes(&draft, first, decided_at > 0 ? decided_at : began, is_kept);
     } else {
         choose_ends(&draft, is_kept);
     }
@@ -621,6 +642,19 @@ void story_tell_decided(const struct run *run, sim_time decided_at, struct story
     use_names(run, story->lines, story->count);
     free(is_kept);
     free(draft.lines);
+}
+
+void story_tell(const struct run *run, struct story *story) {
+    tell_with(run, 0, &(struct violation_story){0}, story);
+}
+
+/* A turning point needs the room for the events around it. */
+void story_tell_decided(const struct run *run, sim_time decided_at, struct story *story) {
+    struct violation_story own = {0};
+    if (decided_at == 0) {
+        violation_story_tell(run, &own);
+    }
+    tell_with(run, decided_at, &own, story);
 }
 
 const char *story_round_name(const struct scenario *scenario, node_id node) {

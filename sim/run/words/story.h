@@ -46,7 +46,7 @@ void story_tell(const struct run *run, struct story *story);
 struct story_line *story_tell_all(const struct run *run, uint32_t *count);
 
 /* The story of a run whose failure was decided at `decided_at`: what happened around that moment and before the
- * failure, and when the operations named in the violation were completed. */
+ * failure, and when the operations named in the violation were completed. For 0, see violation_story.h. */
 void story_tell_decided(const struct run *run, sim_time decided_at, struct story *story);
 
 /* Adds a line in the order of time, before those of the same time. A full story stays as it is. */
