@@ -115,10 +115,6 @@ void swarm_add_seed(const struct swarm *swarm) {
 /* Long enough to reveal endless elections. */
 #define MINORITY_OUTAGE (STABILITY_SETTLES + 3 * SIM_SECOND)
 
-/* Consumers of a queue process a feed's posts and the events of orders. When a consumer crashes, the queue redelivers
- * its messages to another one after its timeouts. */
-#define REDELIVERY (35 * SIM_SECOND)
-
 /* Extra run time to detect stuck work: something counts as stuck only a minute after the faults have ended. */
 #define PATIENCE (130 * SIM_SECOND)
 

@@ -11,6 +11,10 @@
 /* Each attempt redraws parameters that do not fit together. */
 enum { SWARM_MOST_SYSTEMS = 16, SWARM_MOST_ATTEMPTS = 16 };
 
+/* Consumers of a queue process a feed's posts and the events of orders. When a consumer crashes, the queue redelivers
+ * its messages to another one after its timeouts. */
+#define REDELIVERY (35 * SIM_SECOND)
+
 struct swarm_system {
     const char *name;
     const struct model *model;

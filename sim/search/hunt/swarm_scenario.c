@@ -35,14 +35,17 @@ static void see_silence(struct swarm *swarm, cJSON *workload) {
     swarm->quiet_period = quiet_period < swarm->quiet_period ? quiet_period : swarm->quiet_period;
 }
 
-/* Counters and sets are read once more at the end. Faults must end a quiet period before that. */
+/* Counters, sets and feeds are read once more at the end. Faults must end a quiet period before that, and a feed must
+ * have pushed the posts that they left in its queue. A start judges nothing that has to end. */
 static void see_final_reads(struct swarm *swarm, cJSON *workload) {
     const cJSON *kind = json_get(workload, "kind");
     for (uint32_t i = 0; i < WORKLOAD_KIND_COUNT && cJSON_IsString(kind); i++) {
         bool has_them = workload_kinds[i].family == FAMILY_COUNTERS || workload_kinds[i].family == FAMILY_SETS;
-        if (has_them && strcmp(workload_kinds[i].name, kind->valuestring) == 0) {
+        const bool is_feed = workload_kinds[i].family == FAMILY_FEEDS && !swarm->is_from_start;
+        if ((has_them || is_feed) && strcmp(workload_kinds[i].name, kind->valuestring) == 0) {
             sim_time needed =
                 time_of(workload, "settles", 5 * SIM_SECOND) + 2 * time_of(workload, "deadline", SIM_SECOND);
+            needed += is_feed ? REDELIVERY : 0;
             swarm->quiet_period = needed > swarm->quiet_period ? needed : swarm->quiet_period;
         }
     }
