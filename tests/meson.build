@@ -454,6 +454,7 @@ scripts = [
   'runs/findings',
   'command/start/origin',
   'runs/first_screen',
+  'command/test/never_less',
   'command/test/one_command',
   'command/test/whole_job',
   'study/sweep/sweeping',
@@ -475,6 +476,7 @@ endforeach
 test('command-hunt-cures-machines', find_program('command/hunt/cures'), args: [spacelike, 'raft-two-sites', 'raft-slow-port'],
   protocol: 'tap', suite: 'strict')
 test('command-test-ordinary_changes', find_program('command/test/ordinary_changes'), args: spacelike, protocol: 'tap', suite: 'full')
+test('command-test-given_up', find_program('command/test/given_up'), args: spacelike, protocol: 'tap', suite: 'full')
 test('measure-pages-200', find_program('measure/pages'), args: [spacelike, '200'], protocol: 'tap', suite: 'strict')
 behaviours = executable('check_behaviours', dependencies: checks, link_args: quick_link,
   sources: ['check/invariant/behaviours.c', 'check/invariant/behaviours_paxos.c', 'check/invariant/behaviours_raft.c'])

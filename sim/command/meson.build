@@ -76,6 +76,7 @@ command_sources = [
   'hunt/gameday_recovery.c',
   'hunt/hunt_github.c',
   'hunt/as_written.c',
+  'hunt/assumed.c',
   'hunt/hunt_page.c',
   'hunt/hunt_findings.c',
   'start/origin.c',

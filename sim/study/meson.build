@@ -25,8 +25,10 @@ study_sources += ext_study
 many_sources = [
   'baseline/baseline.c',
   'baseline/baseline_excuse.c',
+  'baseline/baseline_guarantees.c',
   'baseline/baseline_judge.c',
   'baseline/baseline_read.c',
+  'baseline/baseline_scope.c',
   'baseline/baseline_seeds.c',
   'baseline/baseline_warnings.c',
   'guesses/guess_search.c',

@@ -47,7 +47,7 @@ static bool read_baseline(struct text *error) {
     struct baseline_result result = {0};
     struct store *store = baseline != NULL ? store_open_existing("sweep.db", error) : NULL;
     if (store != NULL) {
-        baseline_compare(baseline, store, BASELINE_BAND, &result, error);
+        baseline_compare(baseline, store, &(struct baseline_scope){0}, BASELINE_BAND, &result, error);
     }
     baseline_free_result(&result);
     store_close(store);

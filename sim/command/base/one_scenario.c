@@ -36,6 +36,12 @@ void single_replay(const struct scenario *scenario, const char *const *sets, uin
     summary_replay(scenario, sets, set_count, options, out);
 }
 
+void single_add_sets(struct option_list sets, struct text *out) {
+    for (uint32_t i = 0; i < sets.count; i++) {
+        summary_add_option(out, "--set", sets.items[i]);
+    }
+}
+
 void single_expect_crash(const struct scenario *scenario, const char *const *sets, uint32_t set_count,
                          const struct run_options *options) {
     struct text replay = {0};

@@ -15,6 +15,8 @@ struct scenario *single_read_only_one(const char *path, const struct scenario_op
 void single_replay(const struct scenario *scenario, const char *const *sets, uint32_t set_count,
                    const struct run_options *options, struct text *out);
 
+void single_add_sets(struct option_list sets, struct text *out); /* " --set PATH=VALUE" for each */
+
 /* Arranges for that command to be printed if the next run crashes. */
 void single_expect_crash(const struct scenario *scenario, const char *const *sets, uint32_t set_count,
                          const struct run_options *options);

@@ -38,21 +38,28 @@ static void mark_partial_picture(struct canvas *canvas) {
                 partial_words);
 }
 
-enum exit_status page_write(const char *command, const char *path, const struct text *page, FILE *say_to) {
-    struct text error = {0}, marked = {0};
+bool page_try_write(const char *path, const struct text *page, FILE *say_to, struct text *error) {
+    struct text marked = {0};
     if (stop_has_happened()) {
         mark_partial_page(page, &marked);
         page = &marked;
     }
     path = stopped_result_path(path);
-    bool is_written = output_write_file(path, page, &error);
+    bool is_written = output_write_file(path, page, error);
     if (is_written) {
         fprintf(say_to, "report: %s\n", path);
-    } else {
+    }
+    text_free(&marked);
+    return is_written;
+}
+
+enum exit_status page_write(const char *command, const char *path, const struct text *page, FILE *say_to) {
+    struct text error = {0};
+    const bool is_written = page_try_write(path, page, say_to, &error);
+    if (!is_written) {
         fflush(stdout);
         fprintf(stderr, "spacelike %s: %s", command, error.bytes);
     }
-    text_free(&marked);
     text_free(&error);
     return is_written ? EXIT_HELD : EXIT_INPUT;
 }

@@ -14,6 +14,7 @@ struct page_origin page_origin_of(const char *command, double wall_s);
 
 /* Writes the page, and prints its path; on failure, prints a message and returns EXIT_INPUT. */
 enum exit_status page_write(const char *command, const char *path, const struct text *page, FILE *say_to);
+bool page_try_write(const char *path, const struct text *page, FILE *say_to, struct text *error); /* adds the message */
 
 /* Finishes a picture, writes it, and frees it; on failure, prints a message and returns false. */
 bool page_write_picture(const char *command, const char *path, struct canvas *canvas);

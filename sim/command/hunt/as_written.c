@@ -48,6 +48,9 @@ static int run_as_written(void *context, uint64_t task, struct text *out) {
     struct run *run = account_execute(order->scenario, &(struct run_options){.is_lean = true}, NULL, account);
     for (uint32_t i = 0; i < findings_count(&account->findings, FINDING_FAILURE); i++) {
         struct run_finding finding = account->findings.items[i];
+        if (phrase_ends_with(finding.detail.text, ".")) {
+            finding.detail.text[strlen(finding.detail.text) - 1] = '\0';
+        }
         const char *joint = finding.detail.text[0] != '\0' ? "; " : "";
         finding.level = is_judged(order, run, &finding) ? FINDING_FAILURE : FINDING_WARNING;
         finding.detail = phrase_of("%s%sin the scenario as it is written", finding.detail.text, joint);

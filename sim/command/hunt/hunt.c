@@ -11,6 +11,7 @@
 #include "sim/command/base/progress.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/hunt/as_written.h"
+#include "sim/command/hunt/assumed.h"
 #include "sim/command/hunt/fixed.h"
 #include "sim/command/hunt/hunt_findings.h"
 #include "sim/command/hunt/hunt_github.h"
@@ -38,7 +39,18 @@ struct arguments {
     uint32_t set_count, expect_count;
     bool beyond, goals, json, player, verbose;
     struct hunt_outcome *outcome; /* in a job, it takes the place of the report; otherwise NULL */
+    const struct findings *known; /* as in struct hunt_order */
 };
+
+/* A job has the error in its own report, before all else that the hunt says. */
+static void tell_error(const struct arguments *arguments, const char *lines) {
+    if (arguments->outcome != NULL) {
+        text_add(&arguments->outcome->lines, "%s", lines);
+    } else {
+        fflush(stdout);
+        fprintf(stderr, "spacelike hunt: %s", lines);
+    }
+}
 
 /* ---- Progress ---- */
 
@@ -108,8 +120,8 @@ static void path_of(const char *folder, const struct hunt_finding *finding, stru
 }
 
 static bool save(const struct hunt_options *options, const struct hunt_finding *finding, const char *folder,
-                 struct text *path) {
-    struct text scenario = {0}, error = {0}, decisions = {0}, usual = {0};
+                 struct text *path, struct text *error) {
+    struct text scenario = {0}, decisions = {0}, usual = {0};
     char check[64], name[128], record[128];
     hunt_scenario(options, finding, &scenario);
     path_of(folder, finding, &usual);
@@ -126,12 +138,8 @@ static bool save(const struct hunt_options *options, const struct hunt_finding *
         decisions_add_format(&decisions);
     }
     files[1].content = decisions;
-    bool is_saved = output_write(folder, files, has_decisions ? 2 : 1, &error);
-    if (!is_saved) {
-        fprintf(stderr, "spacelike hunt: %s", error.bytes);
-    }
+    bool is_saved = output_write(folder, files, has_decisions ? 2 : 1, error);
     text_free(&scenario);
-    text_free(&error);
     text_free(&decisions);
     text_free(&usual);
     return is_saved;
@@ -148,24 +156,26 @@ struct saving {
 
 static void save_at_once(void *context, const struct hunt_finding *finding) {
     struct saving *saving = context;
-    struct text *path = &saving->paths[saving->count];
-    if (stop_signal() == 0 && save(saving->options, finding, saving->folder, path)) {
+    struct text *path = &saving->paths[saving->count], error = {0};
+    if (stop_signal() == 0 && save(saving->options, finding, saving->folder, path, &error)) {
         progress_clear();
         fprintf(stderr, "seed %" PRIu64 " fails; saved as %s\n", finding->seed, path->bytes);
         saving->seeds[saving->count++] = finding->seed;
     } else {
         text_free(path); /* the end of the hunt tries again */
     }
+    text_free(&error);
 }
 
-static bool save_unless_saved(const struct saving *saving, const struct hunt_finding *finding, struct text *path) {
+static bool save_unless_saved(const struct saving *saving, const struct hunt_finding *finding, struct text *path,
+                              struct text *error) {
     for (uint32_t i = 0; i < saving->count; i++) {
         if (saving->seeds[i] == finding->seed) {
             text_add(path, "%s", saving->paths[i].bytes);
             return true;
         }
     }
-    return save(saving->options, finding, saving->folder, path);
+    return save(saving->options, finding, saving->folder, path, error);
 }
 
 /* ---- Hunts of programs ---- */
@@ -239,11 +249,47 @@ static void tell_replay(const struct scenario *scenario, const struct arguments 
     text_free(&replay);
 }
 
+static bool is_known(const struct findings *known, enum finding_kind kind, const char *subject) {
+    for (uint32_t i = 0; known != NULL && i < known->count; i++) {
+        const struct run_finding *it = &known->items[i];
+        if (it->level == FINDING_FAILURE && it->kind == kind && strcmp(it->subject.text, subject) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void drop_known(const struct findings *known, struct findings *written) {
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < written->count; i++) {
+        if (!is_known(known, written->items[i].kind, written->items[i].subject.text)) {
+            written->items[kept++] = written->items[i];
+        }
+    }
+    written->count = kept;
+}
+
+static bool finds_only_known(const struct findings *known, const struct hunt_result *result) {
+    for (uint32_t i = 0; i < result->finding_count; i++) {
+        char check[64] = "";
+        fingerprint_check_name(&result->findings[i].trial.fingerprint, check, sizeof check);
+        if (!is_known(known, FINDING_VIOLATED, check)) {
+            return false;
+        }
+    }
+    return result->finding_count > 0;
+}
+
 static void fill_outcome(const struct hunt_options *options, const struct hunt_result *result, char *const *paths,
                          const struct findings *written, const struct arguments *arguments) {
     struct hunt_outcome *outcome = arguments->outcome;
     outcome->runs = result->totals.runs;
-    outcome->has_told_github = result->finding_count > 0 && findings_count(written, FINDING_FAILURE) == 0;
+    const bool has_more = outcome->lines.length > 0 || findings_count(written, FINDING_FAILURE) > 0;
+    outcome->has_told_github = result->finding_count > 0 && !has_more;
+    outcome->is_known = finds_only_known(arguments->known, result) && !has_more;
+    if (options->given != NULL && !scenario_has_programs(options->given)) {
+        outcome->assumed = assumed_words(options);
+    }
     for (uint32_t i = 0; i < written->count; i++) {
         if (written->items[i].level == FINDING_FAILURE) {
             text_add(&outcome->lines, "%s: %s\nreplay: ", finding_kinds[written->items[i].kind].name,
@@ -254,8 +300,7 @@ static void fill_outcome(const struct hunt_options *options, const struct hunt_r
         }
     }
     for (uint32_t i = 0; i < result->finding_count; i++) {
-        const struct hunt_finding *finding = &result->findings[i];
-        hunt_describe_finding(finding, paths[i], finding->is_unclaimed && !options->is_strict, &outcome->lines);
+        hunt_describe_finding(options, &result->findings[i], paths[i], &outcome->lines);
     }
     if (outcome->lines.length == 0 && hunt_lack(result) != NULL) {
         text_add(&outcome->lines, "%s\n", hunt_lack(result));
@@ -267,6 +312,7 @@ static enum exit_status report(const struct hunt_options *options, const struct 
                                const struct findings *written) {
     const bool json = arguments->json, prints = !json && arguments->outcome == NULL;
     char *paths[HUNT_MOST_FINDINGS] = {NULL};
+    struct text errors = {0};
     bool is_open = hunt_lack(result) != NULL || hunt_has_open_goal(result) || !proof_is_complete(options, result) ||
                    unjudged_lacks_probes(options, result) ||
                    (options->is_strict ? unjudged_has_open_check(options, result)
@@ -275,7 +321,6 @@ static enum exit_status report(const struct hunt_options *options, const struct 
     if (findings_count(written, FINDING_FAILURE) > 0) {
         status = EXIT_BROKE;
     }
-    const enum verdict verdict = verdict_of_exit(status);
     struct findings *findings = memory_new(1, sizeof *findings);
     hunt_findings(options, result, status == EXIT_HELD && result->totals.failed == 0 && hunt_clean(result) > 0,
                   findings);
@@ -291,7 +336,7 @@ static enum exit_status report(const struct hunt_options *options, const struct 
     }
     for (uint32_t i = 0; i < result->finding_count; i++) {
         struct text path = {0};
-        if (!save_unless_saved(saving, &result->findings[i], &path)) {
+        if (!save_unless_saved(saving, &result->findings[i], &path, &errors)) {
             status = exit_worse(status, EXIT_INPUT);
         }
         paths[i] = path.bytes;
@@ -300,12 +345,10 @@ static enum exit_status report(const struct hunt_options *options, const struct 
             doubt_test(options, result, &result->findings[i]);
         }
     }
-    if (arguments->outcome != NULL) {
-        fill_outcome(options, result, paths, written, arguments);
-    } else if (json) {
+    if (arguments->outcome == NULL && json) {
         hunt_tell_json(options, result, paths, findings);
     }
-    if (github_is_here() && result->finding_count > 0) {
+    if (github_is_here() && result->finding_count > 0 && !finds_only_known(arguments->known, result)) {
         hunt_tell_github(options, result, operand, paths, json);
     }
     if (arguments->report != NULL && status != EXIT_INPUT) {
@@ -314,10 +357,17 @@ static enum exit_status report(const struct hunt_options *options, const struct 
                                  .again = arguments->again.bytes,
                                  .path = arguments->report,
                                  .has_player = arguments->player,
-                                 .say_to = prints ? stdout : stderr};
+                                 .say_to = prints ? stdout : stderr,
+                                 .errors = &errors};
         status = exit_worse(status, hunt_page_write(&page, options, result));
     }
-    if (arguments->outcome == NULL) {
+    if (errors.length > 0) {
+        tell_error(arguments, errors.bytes);
+    }
+    text_free(&errors);
+    if (arguments->outcome != NULL) {
+        fill_outcome(options, result, paths, written, arguments);
+    } else {
         hunt_tell_tolerated(options, result, prints ? stdout : stderr);
     }
     if (prints) {
@@ -327,8 +377,9 @@ static enum exit_status report(const struct hunt_options *options, const struct 
         if (written->count > 0) {
             tell_replay(options->given, arguments);
         }
-        report_last_line(verdict, findings_count_warnings(findings),
-                         phrase_of(" · %s run%s", phrase_count((double)runs).text, runs == 1 ? "" : "s").text, stdout);
+        report_last_status(status, findings_count_warnings(findings),
+                           phrase_of(" · %s run%s", phrase_count((double)runs).text, runs == 1 ? "" : "s").text,
+                           stdout);
     }
     free(findings);
     for (uint32_t i = 0; i < result->finding_count; i++) {
@@ -383,7 +434,7 @@ static bool choose_folder(const char *operand, const struct arguments *arguments
     default_folder(operand, arguments, folder);
     bool is_good = output_check_folder(folder->bytes, &error);
     if (!is_good) {
-        fprintf(stderr, "spacelike hunt: %s", error.bytes);
+        tell_error(arguments, error.bytes);
     }
     text_free(&error);
     return is_good;
@@ -428,12 +479,13 @@ static enum exit_status hunt(const char *operand, const struct arguments *argume
     stop_watch();
     if (options.given != NULL) {
         as_written_find(options.given, arguments->goals, options.is_strict, written);
+        drop_known(arguments->known, written);
     }
     hunt_run(&options, result);
     int stopped = stop_end();
     progress_clear();
     if (result->bad_setup[0] != '\0' && result->finding_count == 0) {
-        fprintf(stderr, "spacelike hunt: %s\n", result->bad_setup);
+        tell_error(arguments, phrase_of("%.398s\n", result->bad_setup).text);
         status = EXIT_INPUT;
     } else {
         status = report(&options, result, &saving, operand, arguments, written);
@@ -564,6 +616,7 @@ static enum exit_status hunt_operand(const char *operand, const struct arguments
         struct hunt_options with_scenario = *options;
         with_scenario.given = scenario;
         with_scenario.is_strict |= scenario->version.is_strict;
+        swarm.demanded = with_scenario.is_strict && !swarm.goes_beyond ? swarm_find_demanded(scenario) : 0;
         status = hunt_for_goals(operand, arguments, &with_scenario, &swarm);
         free((void *)swarm.calm);
     }
@@ -573,11 +626,16 @@ static enum exit_status hunt_operand(const char *operand, const struct arguments
 
 enum exit_status hunt_for(const struct hunt_order *order, struct hunt_outcome *outcome) {
     char *design = order->design != NULL ? memory_format(DESIGN_SETTING "%s", order->design) : NULL;
-    const char *sets[] = {design};
+    const char **sets = (const char **)memory_new(order->sets.count + 1, sizeof *sets);
+    for (uint32_t i = 0; i < order->sets.count; i++) {
+        sets[i] = order->sets.items[i];
+    }
+    sets[order->sets.count] = design;
     struct arguments arguments = {.out = order->out,
                                   .report = order->report,
                                   .sets = sets,
-                                  .set_count = design != NULL,
+                                  .set_count = order->sets.count + (design != NULL),
+                                  .known = order->known,
                                   .json = order->is_stdout_taken,
                                   .outcome = outcome};
     const struct hunt_options options = {.seed_first = order->seeds.first,
@@ -589,6 +647,7 @@ enum exit_status hunt_for(const struct hunt_order *order, struct hunt_outcome *o
     shell_word(&arguments.again, order->operand);
     text_add(&arguments.again, " --for %us --seeds %" PRIu64 "-%" PRIu64 "%s", order->seconds, order->seeds.first,
              order->seeds.last, order->is_strict ? " --strict" : "");
+    single_add_sets(order->sets, &arguments.again);
     if (order->design != NULL) {
         summary_add_option(&arguments.again, "--design", order->design);
     }
@@ -601,6 +660,7 @@ enum exit_status hunt_for(const struct hunt_order *order, struct hunt_outcome *o
                  program_folder(), arguments.again.bytes);
     }
     text_free(&arguments.again);
+    free((void *)sets);
     free(design);
     return status;
 }

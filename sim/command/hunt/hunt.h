@@ -2,11 +2,14 @@
 #ifndef SIM_COMMAND_HUNT_HUNT_H
 #define SIM_COMMAND_HUNT_HUNT_H
 
+#include "sim/account/findings/finding.h"
 #include "sim/command/base/command.h"
 
 struct hunt_order {
     const char *operand; /* a model, or the path of a scenario */
     const char *design;  /* NULL: the scenario has none */
+    struct option_list sets;
+    const struct findings *known; /* of the scenario's own runs, which the job has reported; NULL: none */
     struct seed_range seeds;
     uint32_t seconds, jobs;
     bool is_strict;
@@ -18,7 +21,9 @@ struct hunt_outcome {
     /* What failed, each with a line that begins with "replay: "; or else why nothing was tested. */
     struct text lines;
     uint64_t runs;
+    struct phrase assumed; /* about faults that it does not try; "" for a model, and for programs */
     bool has_told_github;
+    bool is_known; /* it has failed, but only by checks that the scenario's own runs violate too */
 };
 
 /* It prints no report. If it is interrupted, it returns. */

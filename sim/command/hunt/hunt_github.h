@@ -5,7 +5,8 @@
 #include "sim/search/hunt/hunt.h"
 
 /* Appends a line that says what failed, and one that begins with "replay: " if it was saved at `path`. */
-void hunt_describe_finding(const struct hunt_finding *finding, const char *path, bool is_tolerated, struct text *out);
+void hunt_describe_finding(const struct hunt_options *options, const struct hunt_finding *finding, const char *path,
+                           struct text *out);
 
 /* `operand` is the hunted scenario or model. `paths` has the saved scenario of each finding. */
 void hunt_tell_github(const struct hunt_options *options, const struct hunt_result *result, const char *operand,

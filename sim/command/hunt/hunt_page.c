@@ -91,7 +91,7 @@ enum exit_status hunt_page_write(const struct hunt_page *page, const struct hunt
     if (page->has_player) {
         add_player(options, preys, result->finding_count, &out);
     }
-    enum exit_status status = page_write("hunt", page->path, &out, page->say_to);
+    enum exit_status status = page_try_write(page->path, &out, page->say_to, page->errors) ? EXIT_HELD : EXIT_INPUT;
     for (uint32_t i = 0; i < result->finding_count; i++) {
         text_free(&drawn[i]);
     }

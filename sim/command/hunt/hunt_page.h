@@ -12,6 +12,7 @@ struct hunt_page {
     const char *path;
     bool has_player; /* the page can play the failures */
     FILE *say_to;
+    struct text *errors; /* gets the reason if the page cannot be written */
 };
 
 enum exit_status hunt_page_write(const struct hunt_page *page, const struct hunt_options *options,

@@ -2,6 +2,7 @@
 
 #include "sim/base/units.h"
 #include "sim/command/base/command.h"
+#include "sim/command/hunt/assumed.h"
 #include "sim/command/hunt/failing.h"
 #include "sim/command/hunt/unjudged.h"
 #include "sim/command/hunt/waived.h"
@@ -33,7 +34,10 @@ void hunt_tell_finding(const struct hunt_options *options, const struct hunt_fin
     if (finding->trial.detail[0] != '\0') {
         printf("  %s\n", finding->trial.detail);
     }
-    if (finding->is_unclaimed) {
+    const struct phrase beyond = assumed_beyond_words(options, finding->seed);
+    if (beyond.text[0] != '\0') {
+        printf("  %s\n", beyond.text);
+    } else if (finding->is_unclaimed) {
         printf("  The scenario expects this check, but its models do not claim it under these faults.\n");
     }
     if (finding->seeds > 1) {

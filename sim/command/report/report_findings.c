@@ -214,9 +214,28 @@ void report_last_line(enum verdict verdict, uint32_t warnings, const char *rest,
     }
 }
 
-enum verdict verdict_of_exit(enum exit_status status) {
+static enum verdict verdict_of_exit(enum exit_status status) {
     if (status == EXIT_HELD) {
         return VERDICT_HOLDS;
     }
     return status == EXIT_INCONCLUSIVE ? VERDICT_INCONCLUSIVE : VERDICT_VIOLATED;
+}
+
+static bool is_error(enum exit_status status) {
+    return status == EXIT_INPUT || status == EXIT_OWN_FAULT;
+}
+
+void report_last_status(enum exit_status status, uint32_t warnings, const char *rest, FILE *to) {
+    if (is_error(status)) {
+        fprintf(to, "%s%s\n", wants_colour(to) ? TERMINAL_BOLD TERMINAL_RED "ERROR" TERMINAL_PLAIN : "ERROR", rest);
+    } else {
+        report_last_line(verdict_of_exit(status), warnings, rest, to);
+    }
+}
+
+const char *report_status(enum exit_status status, bool colour) {
+    if (is_error(status)) {
+        return colour ? TERMINAL_RED "error" TERMINAL_PLAIN "       " : "error       ";
+    }
+    return report_verdict(verdict_of_exit(status), colour);
 }

@@ -21,6 +21,8 @@ void report_next(const char *command, FILE *to); /* "spacelike view raft.json" *
 
 /* The last line. It is green only if the verdict holds without a warning. `rest` follows it, and may be "". */
 void report_last_line(enum verdict verdict, uint32_t warnings, const char *rest, FILE *to);
-enum verdict verdict_of_exit(enum exit_status status);
+/* The same, and report_verdict, for an exit status. It may be an error, which is no verdict. */
+void report_last_status(enum exit_status status, uint32_t warnings, const char *rest, FILE *to);
+const char *report_status(enum exit_status status, bool colour);
 
 #endif

@@ -4,6 +4,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/shell.h"
 #include "sim/command/base/github.h"
+#include "sim/command/base/one_scenario.h"
 #include "sim/command/base/outputs.h"
 #include "sim/command/base/paths.h"
 #include "sim/command/base/stopped.h"
@@ -39,6 +40,9 @@ struct arguments {
     struct sweep_plan *plan;
     struct baseline *kept;     /* the saved baseline; NULL while a new one is being saved */
     char *kept_revision;       /* its revision, as a setting */
+    struct option_list sets;   /* of the user */
+    const char **kept_sets;    /* these, and then `kept_revision` */
+    struct text failures;      /* what became worse, for the end of the report */
     struct text out;           /* the new baseline, or the findings as JSON */
     struct json_writer writer; /* writes into `out` */
     char **paths;
@@ -52,6 +56,9 @@ struct arguments {
     uint32_t without_regions;       /* number of scenarios whose figures by region it lacks */
     uint32_t without_losses;        /* number of scenarios whose covered losses it lacks */
     uint32_t without_stops;         /* number of scenarios whose stops it lacks */
+    uint32_t without_scope;         /* number of scenarios whose guarantees it lacks */
+    uint32_t narrowed;              /* number of scenarios that have dropped a fault or a region */
+    uint32_t undecided;             /* number of figures */
     const char **compared;          /* the names under which it has the scenarios that were compared */
     uint32_t compared_count;
     uint32_t scenarios; /* number of scenarios done so far */
@@ -61,8 +68,15 @@ struct arguments {
 
 /* ---- Findings ---- */
 
+static bool is_compared(const struct baseline_result *result) {
+    return result->compared > 0 && !result->is_blind;
+}
+
 static enum exit_status status_of(const struct baseline_outcome *outcome) {
     const struct baseline_result *result = &outcome->result;
+    if (outcome->scope.lost_count > 0) {
+        return EXIT_BROKE;
+    }
     for (uint32_t i = 0; i < result->finding_count; i++) {
         if (baseline_fails(result, &result->findings[i])) {
             return EXIT_BROKE;
@@ -73,7 +87,8 @@ static enum exit_status status_of(const struct baseline_outcome *outcome) {
             return EXIT_BROKE;
         }
     }
-    return result->compared > 0 && !result->is_blind ? EXIT_HELD : EXIT_INCONCLUSIVE;
+    const bool tests_less = outcome->scope.is_stored && outcome->scope.dropped_count > 0;
+    return is_compared(result) && !tests_less ? EXIT_HELD : EXIT_INCONCLUSIVE;
 }
 
 static void put_changes(struct json_writer *json, const struct baseline_result *result, bool are_undecided) {
@@ -97,6 +112,30 @@ static void put_corrections(struct json_writer *json, struct corrections_since s
     json_begin_array(json, "corrections");
     for (uint64_t left = since.defaults | since.mechanisms; left != 0; left &= left - 1) {
         json_put_string(json, NULL, corrections[__builtin_ctzll(left)].name);
+    }
+    json_end(json);
+}
+
+static void put_scope(struct json_writer *json, const struct baseline_scope *scope) {
+    json_begin_array(json, "lost_guarantees");
+    for (uint32_t i = 0; i < scope->lost_count; i++) {
+        json_begin_object(json, NULL);
+        json_put_string(json, "system", scope->lost[i].system);
+        json_put_string(json, "check", scope->lost[i].check);
+        json_begin_array(json, "faults");
+        for (uint32_t left = scope->lost[i].kinds; left != 0; left &= left - 1) {
+            json_put_string(json, NULL, fault_kind_name((enum fault_kind)__builtin_ctz(left)));
+        }
+        json_end(json);
+        json_end(json);
+    }
+    json_end(json);
+    json_begin_array(json, "not_compared");
+    for (uint32_t i = 0; i < scope->dropped_count; i++) {
+        json_begin_object(json, NULL);
+        json_put_string(json, "kind", scope->dropped[i].what);
+        json_put_string(json, "name", scope->dropped[i].name);
+        json_end(json);
     }
     json_end(json);
 }
@@ -131,16 +170,21 @@ static void add_json(struct json_writer *json, const struct baseline_outcome *ou
     json_end(json);
     put_changes(json, result, false);
     put_changes(json, result, true);
+    put_scope(json, &outcome->scope);
     json_end(json);
 }
 
-static void print_outcome(const struct baseline_outcome *outcome, const struct findings *findings) {
+static void print_outcome(const struct baseline_outcome *outcome, const struct findings *findings,
+                          struct text *failures) {
     struct text lines = {0};
     baseline_add_heading(outcome, &lines);
-    baseline_add_changes(outcome, true, "  ", &lines);
     baseline_add_changes(outcome, false, "  ", &lines);
     fputs(lines.bytes, stdout);
     report_finding_lines(findings, 2, stdout);
+    if (status_of(outcome) == EXIT_BROKE) {
+        text_add(failures, "\n%s fails the check:\n", outcome->name);
+        baseline_add_changes(outcome, true, "  ", failures);
+    }
     text_free(&lines);
 }
 
@@ -153,11 +197,13 @@ static void tell_listener(const struct arguments *arguments, const struct baseli
         baseline_add_heading(outcome, &lines);
     } else {
         baseline_add_corrections(outcome, &lines);
+        baseline_add_dropped(outcome, &lines);
     }
     if (status != EXIT_HELD) {
         text_add(&lines, "replay: ");
         command_add(&lines, "baseline check", outcome->scenario->path);
         summary_add_option(&lines, "--file", arguments->file);
+        single_add_sets(arguments->sets, &lines);
         text_add(&lines, "%s%s\n", arguments->large ? " --large" : "", summary_plugins());
     } else if (outcome->result.finding_count + outcome->labels.count > 0 || outcome->result.is_changed) {
         baseline_add_heading(outcome, &listener->notes);
@@ -165,6 +211,7 @@ static void tell_listener(const struct arguments *arguments, const struct baseli
         baseline_add_corrections(outcome, &listener->notes);
     }
     baseline_add_changes(outcome, false, "", &lines);
+    listener->compared += outcome->result.is_known;
     listener->judged(listener->context, outcome->name, status, lines.bytes, wall_s);
     text_free(&lines);
 }
@@ -177,16 +224,34 @@ static void add_row(struct summary_rows *rows, const char *const cells[SUMMARY_C
     }
 }
 
+static void add_scope_rows(struct arguments *arguments, const struct baseline_outcome *outcome) {
+    const struct baseline_scope *scope = &outcome->scope;
+    for (uint32_t i = 0; i < scope->lost_count; i++) {
+        struct baseline_words words;
+        if (baseline_lost_words(scope, i, &words)) {
+            const struct phrase what = phrase_of("%s: %s", scope->lost[i].system, words.figure.text);
+            add_row(&arguments->worse, (const char *[]){"worse", outcome->name, what.text, words.when.text,
+                                                        words.was.text, words.is.text});
+        }
+    }
+    for (uint32_t i = 0; i < scope->dropped_count; i++) {
+        const char *result = scope->is_stored ? "no longer compared, which fails the job" : "no longer compared";
+        const struct phrase what = phrase_of("the %s %s", scope->dropped[i].what, scope->dropped[i].name);
+        add_row(&arguments->others, (const char *[]){result, outcome->name, "", what.text, "", ""});
+    }
+}
+
 static void add_rows(struct arguments *arguments, const struct baseline_outcome *outcome) {
     const struct baseline_result *result = &outcome->result;
     const char *path = outcome->name;
+    add_scope_rows(arguments, outcome);
     for (uint32_t i = 0; i < outcome->labels.count; i++) {
         const struct baseline_label *it = &outcome->labels.items[i];
         add_row(
             baseline_label_fails(result, it) ? &arguments->worse : &arguments->others,
             (const char *[]){it->is_corrected ? "corrected" : "changed", path, "PACELC label", "", it->was, it->is});
     }
-    if (status_of(outcome) == EXIT_INCONCLUSIVE) {
+    if (!is_compared(result)) {
         add_row(&arguments->others, (const char *[]){"not compared, which fails the job", path, "", "", "", ""});
     } else if ((result->corrected | outcome->since.defaults) != 0) {
         add_row(&arguments->others,
@@ -196,6 +261,10 @@ static void add_rows(struct arguments *arguments, const struct baseline_outcome 
     }
     for (uint32_t i = 0; i < result->finding_count; i++) {
         const struct baseline_finding *it = &result->findings[i];
+        arguments->undecided += it->change == BASELINE_UNDECIDED;
+        if (!baseline_is_listed(outcome, it)) {
+            continue;
+        }
         struct summary_rows *harmless = it->change == BASELINE_BETTER ? &arguments->better : &arguments->others;
         const struct baseline_words words = baseline_words_of(outcome->scenario, it);
         add_row(baseline_fails(result, it) ? &arguments->worse : harmless,
@@ -206,7 +275,15 @@ static void add_rows(struct arguments *arguments, const struct baseline_outcome 
 
 static void add_summary(const struct arguments *arguments, const struct text *cures, struct text *out) {
     const struct summary_rows *const kinds[] = {&arguments->worse, &arguments->better, &arguments->others};
-    text_add(out, "\n### Spacelike's baseline: %u worse, %u better\n\n", kinds[0]->count, kinds[1]->count);
+    if (arguments->stopped != 0 && arguments->scenarios == 0) {
+        text_add(out, "\n### Spacelike's baseline: stopped before anything was compared\n");
+        return;
+    }
+    text_add(out, "\n### Spacelike's baseline: %u worse, %u better", kinds[0]->count, kinds[1]->count);
+    if (arguments->undecided > 0) {
+        text_add(out, ", %u moved but undecided", arguments->undecided);
+    }
+    text_add(out, "%s\n\n", arguments->stopped != 0 ? " (partial: it was stopped)" : "");
     if (kinds[0]->count + kinds[1]->count + kinds[2]->count > 0) {
         text_add(out, "| result | scenario | metric | window | was | is |\n|---|---|---|---|--:|--:|\n");
     }
@@ -273,6 +350,13 @@ static void add_cures(struct arguments *arguments, struct text *out) {
         text_add(out, "The baseline lacks %" PRIu32 " scenario%s, or has too few seeds.\n", arguments->unknown,
                  arguments->unknown == 1 ? "" : "s");
     }
+    if (arguments->narrowed > 0) {
+        text_add(out, "%" PRIu32 " scenario%s less than when the baseline was saved.\n", arguments->narrowed,
+                 arguments->narrowed == 1 ? " tests" : "s test");
+    }
+    if (arguments->without_scope > 0) {
+        text_add(out, "The baseline has no guarantees, so a changed scenario can give one up unnoticed.\n");
+    }
     if (arguments->without_regions > 0) {
         text_add(out, "The baseline has no figures by region, so one region can become worse unnoticed.\n");
     }
@@ -300,15 +384,19 @@ static void add_cures(struct arguments *arguments, struct text *out) {
                  arguments->undone, arguments->undone == 1 ? "" : "s");
     }
     if (out->length > 0 || arguments->worse.count > 0) {
-        text_add(out, "%s, save the baseline again:\n  ",
-                 arguments->worse.count > 0 ? "If you accept what became worse" : "To mend that");
+        const char *reason = arguments->narrowed > 0 ? "If you accept that" : "To mend that";
+        text_add(out, "%s, %ssave the baseline again:\n  ",
+                 arguments->worse.count > 0 ? "If you accept what became worse" : reason,
+                 arguments->sets.count > 0 ? "write the values of --set into the scenarios, and " : "");
         add_save_command(arguments, out);
     }
 }
 
 static void note_compared(struct arguments *arguments, const struct baseline_outcome *outcome) {
     const struct baseline_result *result = &outcome->result;
-    arguments->unknown += status_of(outcome) == EXIT_INCONCLUSIVE;
+    arguments->unknown += !is_compared(result);
+    arguments->narrowed += outcome->scope.dropped_count > 0;
+    arguments->without_scope += result->is_changed && !outcome->scope.is_stored;
     arguments->is_blind |= result->is_blind;
     arguments->corrected += result->corrected != 0;
     arguments->undone += result->is_known && outcome->since.defaults != 0;
@@ -333,10 +421,11 @@ static bool has_worse_metric(const struct baseline_result *result) {
     return false;
 }
 
-static bool compare_figures(const struct arguments *arguments, struct store *store, struct baseline_result *result,
+static bool compare_figures(const struct arguments *arguments, struct store *store, struct baseline_outcome *outcome,
                             struct text *error) {
-    const bool is_good = baseline_compare(arguments->kept, store, arguments->band, result, error);
-    baseline_excuse(result, arguments->since.mechanisms);
+    const bool is_good =
+        baseline_compare(arguments->kept, store, &outcome->scope, arguments->band, &outcome->result, error);
+    baseline_excuse(&outcome->result, arguments->since.mechanisms);
     return is_good;
 }
 
@@ -348,12 +437,13 @@ static bool compare_enough(const struct arguments *arguments, struct sweeping *s
     if (saved > sweeping->result.runs && !sweeping_extend(sweeping, saved)) {
         return false;
     }
-    bool is_good = compare_figures(arguments, sweeping->store, result, error) &&
+    outcome->scope = baseline_compare_scope(arguments->kept, sweeping->store, sweeping->scenario);
+    bool is_good = compare_figures(arguments, sweeping->store, outcome, error) &&
                    baseline_compare_labels(arguments->kept, sweeping->store, &outcome->labels, error);
     while (is_good && result->wanted > 0 && !result->is_blind && sweeping->result.crashed == 0 &&
-           !has_worse_metric(result) && sweeping_extend(sweeping, result->wanted)) {
+           outcome->scope.lost_count == 0 && !has_worse_metric(result) && sweeping_extend(sweeping, result->wanted)) {
         baseline_free_result(result);
-        is_good = compare_figures(arguments, sweeping->store, result, error);
+        is_good = compare_figures(arguments, sweeping->store, outcome, error);
     }
     return is_good;
 }
@@ -376,15 +466,16 @@ static enum exit_status compare_one(struct arguments *arguments, struct sweeping
         } else if (arguments->json) {
             add_json(&arguments->writer, &outcome, summaries->findings, sweeping->result.crashed);
         } else {
-            print_outcome(&outcome, summaries->findings);
+            print_outcome(&outcome, summaries->findings, &arguments->failures);
         }
         arguments->scenarios++;
     }
     points_free(summaries, points);
     free(path);
     free(outcome.labels.items);
+    baseline_free_scope(&outcome.scope);
     baseline_free_result(&outcome.result);
-    return status;
+    return sweeping->stopped != 0 ? EXIT_HELD : status;
 }
 
 /* More runs show the spread better, and may then ask for still more. */
@@ -432,7 +523,7 @@ static enum exit_status save_or_compare(struct arguments *arguments, struct swee
                 arguments->kept == NULL ? ", so this scenario is not in the baseline" : "");
         status = exit_worse(status, EXIT_OWN_FAULT);
     } else if (arguments->kept == NULL && status == EXIT_HELD) {
-        bool is_added = baseline_add(&arguments->writer, sweeping->store, &error);
+        bool is_added = baseline_add(&arguments->writer, sweeping->store, sweeping->scenario, &error);
         status = is_added ? EXIT_HELD : EXIT_INPUT;
         arguments->scenarios++;
     }
@@ -450,9 +541,9 @@ static enum exit_status undo_defaults(struct arguments *arguments, struct sweepi
         return EXIT_HELD;
     }
     struct text errors = {0};
-    assert(sweeping->options.set_count == 0);
-    sweeping->options.sets = (const char *const *)&arguments->kept_revision;
-    sweeping->options.set_count = 1;
+    assert(sweeping->options.set_count == arguments->sets.count);
+    sweeping->options.sets = arguments->kept_sets;
+    sweeping->options.set_count++;
     scenario_free(sweeping->scenario);
     sweeping->scenario = sweep_read(&sweeping->options, 0, &errors);
     fputs(errors.length > 0 ? errors.bytes : "", stderr);
@@ -562,6 +653,7 @@ static enum exit_status take_all(struct arguments *arguments, const struct path_
         json_end(&arguments->writer);
         fputs(arguments->out.bytes, stdout);
     }
+    fputs(arguments->failures.length > 0 ? arguments->failures.bytes : "", stdout);
     fflush(stdout);
     fputs(cures.length > 0 ? cures.bytes : "", stderr);
     text_free(&cures);
@@ -594,6 +686,18 @@ static void tell_unreadable(struct arguments *arguments, struct text *error) {
     github_add_code(&arguments->listener->summary, error->bytes);
 }
 
+static void take_sets(struct arguments *arguments) {
+    const struct option_list sets = arguments->sets;
+    arguments->kept_revision = memory_format(REVISION_SETTING "%u", baseline_revision(arguments->kept));
+    arguments->kept_sets = (const char **)memory_new(sets.count + 1, sizeof *arguments->kept_sets);
+    for (uint32_t i = 0; i < sets.count; i++) {
+        arguments->kept_sets[i] = sets.items[i];
+    }
+    arguments->kept_sets[sets.count] = arguments->kept_revision;
+    arguments->plan->options.sets = sets.items;
+    arguments->plan->options.set_count = sets.count;
+}
+
 static enum exit_status save_or_check(struct arguments *arguments, bool is_check, char **paths, int count) {
     struct text error = {0};
     struct path_list list = {0};
@@ -609,7 +713,7 @@ static enum exit_status save_or_check(struct arguments *arguments, bool is_check
             status = EXIT_INPUT;
         } else {
             baseline_seeds(arguments->kept, &options->seed_first, &options->seed_last);
-            arguments->kept_revision = memory_format(REVISION_SETTING "%u", baseline_revision(arguments->kept));
+            take_sets(arguments);
         }
     }
     status = status == EXIT_HELD ? paths_find(arguments->command, &list, paths, count) : status;
@@ -623,6 +727,8 @@ static enum exit_status save_or_check(struct arguments *arguments, bool is_check
     baseline_free(arguments->kept);
     paths_free(&list);
     free(arguments->kept_revision);
+    free((void *)arguments->kept_sets);
+    text_free(&arguments->failures);
     free(arguments->compared);
     text_free(&arguments->out);
     text_free(&arguments->worse.text);
@@ -647,6 +753,7 @@ static enum exit_status carry_out(const struct baseline_order *order, struct bas
                                           .jobs = order->jobs}};
     struct arguments arguments = {.command = order->command,
                                   .file = order->file,
+                                  .sets = order->sets,
                                   .band = BASELINE_BAND,
                                   .large = order->with_large,
                                   .chooses_seeds = true,
@@ -664,10 +771,24 @@ enum exit_status baseline_check_for(const struct baseline_order *order, struct b
     return carry_out(order, listener);
 }
 
+enum exit_status baseline_check_sets(const struct invocation *line) {
+    const struct option_list sets = option_list(line, "--set");
+    for (uint32_t i = 0; i < sets.count; i++) {
+        if (designs_named_by(sets.items[i]) != NULL) {
+            return usage_error(line->command, "--set %s: this command runs all designs; expected the path of a value",
+                               sets.items[i]);
+        }
+    }
+    return EXIT_HELD;
+}
+
 static enum exit_status run_baseline(const struct invocation *line) {
     bool is_check = strcmp(line->operands[0], "check") == 0;
     if (!is_check && strcmp(line->operands[0], "save") != 0) {
         return usage_error(line->command, "found \"%s\"; expected save or check", line->operands[0]);
+    }
+    if (baseline_check_sets(line) != EXIT_HELD) {
+        return EXIT_INPUT;
     }
     if (!is_check && !outputs_check_as(line, "--file", PATH_RESULT)) {
         return EXIT_INPUT;
@@ -676,6 +797,7 @@ static enum exit_status run_baseline(const struct invocation *line) {
     struct arguments arguments = {.command = line->command,
                                   .file = option_text(line, "--file"),
                                   .from = option_text(line, "--from"),
+                                  .sets = option_list(line, "--set"),
                                   .band = option_given(line, "--band") ? option_share(line, "--band") : BASELINE_BAND,
                                   .large = option_given(line, "--large"),
                                   .json = option_given(line, "--json"),
@@ -701,6 +823,7 @@ static const struct option_row rows[] = {
     {ROW_METRIC, .help = "compare this metric, in all windows, instead of the usual ones; save needs it too if runs "
                          "count it only on request"},
     {ROW_FILE("--from", PATH_INPUT), .help = "start with this scenario"},
+    {ROW_SET_FOR("change a value of each scenario"), .needs = "check"},
     {ROW_JOBS},
     {.name = "--large", .help = "also run the scenarios of \"size\": \"large\""},
     {ROW_JSON_FOR("print the findings as JSON"), .needs = "check"},
@@ -721,10 +844,10 @@ const struct command command_baseline = {
              "band, and by more than random variation explains; in doubt, check runs more\n"
              "seeds. The band is 10% of the value. For a share, it is half of the part that\n"
              "fails, but from 0.01 to 1 percentage point.\n",
-    .notes = "Exit status: 1 if a metric is worse, differs or is missing, or if a PACELC label\n"
-             "changed; 3 if something was not compared because the baseline lacks it; 4 if a\n"
-             "run crashed. Improvements are listed, but do not count. save skips a scenario if\n"
-             "one of its runs crashes.\n"
+    .notes = "Exit status: 1 if a metric is worse, differs or is missing, if a guarantee is\n"
+             "lost, or if a PACELC label changed; 3 if the baseline lacks a scenario, or a\n"
+             "fault or region is no longer compared; 4 if a run crashed. Improvements are\n"
+             "listed, but do not count. save skips a scenario if one of its runs crashes.\n"
              "\n"
              "examples:\n"
              "  spacelike baseline save scenarios/raft --file raft.baseline\n"

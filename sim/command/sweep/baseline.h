@@ -8,10 +8,12 @@ struct baseline_order {
     const char *command, *file;
     char **paths;
     int path_count;
+    struct option_list sets; /* only for a check */
     uint32_t jobs;
     bool with_large;
 };
 
+enum exit_status baseline_check_sets(const struct invocation *line); /* refuses a --set that chooses a design */
 enum exit_status baseline_save_for(const struct baseline_order *order);
 
 /* Gets what a check would print. */
@@ -20,6 +22,7 @@ struct baseline_listener {
      * and one that begins with "replay: " follows that. */
     void (*judged)(void *context, const char *name, enum exit_status status, const char *lines, double wall_s);
     void *context;
+    uint32_t compared;   /* scenarios and designs that the baseline has */
     struct text notes;   /* what has moved without failing, and when to save the baseline again */
     struct text summary; /* for GitHub, in Markdown */
 };

@@ -146,7 +146,47 @@ struct baseline_words baseline_words_of(const struct scenario *scenario, const s
     return words;
 }
 
+/* ---- Guarantees ---- */
+
+static struct phrase kinds_words(uint32_t kinds) {
+    struct phrase words = {""};
+    for (uint32_t kind = 0; kind < FAULT_KIND_COUNT; kind++) {
+        if ((kinds & 1u << kind) != 0) {
+            words = phrase_of("%s%s%s", words.text, words.text[0] != '\0' ? " or " : "under ",
+                              fault_kind_name((enum fault_kind)kind));
+        }
+    }
+    return words;
+}
+
+bool baseline_lost_words(const struct baseline_scope *scope, uint32_t index, struct baseline_words *words) {
+    enum { MOST_NAMED = 3 };
+    const struct baseline_guarantee *own = &scope->lost[index];
+    uint32_t count = 0;
+    *words = (struct baseline_words){.when = kinds_words(own->kinds), .was = {"guaranteed"}, .is = {"not guaranteed"}};
+    for (uint32_t i = 0; i < scope->lost_count; i++) {
+        if (scope->lost[i].system != own->system || scope->lost[i].kinds != own->kinds) {
+            continue;
+        }
+        if (i < index) {
+            return false;
+        }
+        if (count++ < MOST_NAMED) {
+            words->figure = phrase_of("%s%s%s", words->figure.text, count > 1 ? ", " : "", scope->lost[i].check);
+        }
+    }
+    if (count > MOST_NAMED) {
+        words->figure = phrase_of("%s and %u more", words->figure.text, count - MOST_NAMED);
+    }
+    return true;
+}
+
 /* ---- Lines ---- */
+
+bool baseline_is_listed(const struct baseline_outcome *outcome, const struct baseline_finding *finding) {
+    return finding->change != BASELINE_UNDECIDED &&
+           (finding->change != BASELINE_REMOVED || outcome->scope.dropped_count == 0);
+}
 
 static void add_change(const struct baseline_outcome *outcome, const struct baseline_finding *finding,
                        struct text *out) {
@@ -167,22 +207,26 @@ static void add_change(const struct baseline_outcome *outcome, const struct base
 }
 
 /* The order of the lines. */
-enum { RANK_OF_TABLE, RANK_OF_OTHERS, RANK_OF_UNDECIDED, RANKS };
+enum { RANK_OF_TABLE, RANK_OF_OTHERS, RANKS };
 
 static int rank_of(const struct baseline_finding *finding) {
-    if (finding->change == BASELINE_UNDECIDED) {
-        return RANK_OF_UNDECIDED;
-    }
     return record_is_of_table(finding->window) ? RANK_OF_TABLE : RANK_OF_OTHERS;
 }
 
 void baseline_add_changes(const struct baseline_outcome *outcome, bool are_failures, const char *indent,
                           struct text *out) {
     const struct baseline_result *result = &outcome->result;
+    for (uint32_t i = 0; i < outcome->scope.lost_count && are_failures; i++) {
+        struct baseline_words words;
+        if (baseline_lost_words(&outcome->scope, i, &words)) {
+            text_add(out, "%sworse: %s no longer guarantees %s%s%s\n", indent, outcome->scope.lost[i].system,
+                     words.figure.text, words.when.text[0] != '\0' ? " " : "", words.when.text);
+        }
+    }
     for (int rank = 0; rank < RANKS && !result->is_blind; rank++) {
         for (uint32_t i = 0; i < result->finding_count; i++) {
             const struct baseline_finding *it = &result->findings[i];
-            if (baseline_fails(result, it) == are_failures && rank_of(it) == rank) {
+            if (baseline_fails(result, it) == are_failures && rank_of(it) == rank && baseline_is_listed(outcome, it)) {
                 text_add(out, "%s", indent);
                 add_change(outcome, it, out);
             }
@@ -212,6 +256,14 @@ void baseline_add_corrections(const struct baseline_outcome *outcome, struct tex
     }
 }
 
+void baseline_add_dropped(const struct baseline_outcome *outcome, struct text *out) {
+    for (uint32_t i = 0; i < outcome->scope.dropped_count; i++) {
+        const struct baseline_part *it = &outcome->scope.dropped[i];
+        text_add(out, "%s: the %s %s is no longer compared%s\n", outcome->name, it->what, it->name,
+                 i == 0 ? ", so no figure counts as better" : "");
+    }
+}
+
 void baseline_add_heading(const struct baseline_outcome *outcome, struct text *out) {
     const struct baseline_result *result = &outcome->result;
     const char *name = outcome->name;
@@ -219,6 +271,7 @@ void baseline_add_heading(const struct baseline_outcome *outcome, struct text *o
         text_add(out, "%s: not compared, because it is not in the baseline\n", name);
         return;
     }
+    baseline_add_dropped(outcome, out);
     if (result->version != result->kept_version) {
         text_add(out, "%s: the scenario has \"version\": %u, and had %u when the baseline was saved\n", name,
                  result->version, result->kept_version);
@@ -232,7 +285,7 @@ void baseline_add_heading(const struct baseline_outcome *outcome, struct text *o
         text_add(out, "%s: not compared, because the baseline has too few seeds to tell a change from luck\n", name);
         return;
     }
-    if (strcmp(result->kept_as, name) != 0) {
+    if (!baseline_is_same_name(result->kept_as, name)) {
         text_add(out, "%s: compared with %s, which had the same content\n", name, result->kept_as);
     }
     if (result->lacks_losses) {
@@ -243,7 +296,7 @@ void baseline_add_heading(const struct baseline_outcome *outcome, struct text *o
     text_add(out, "%s: %" PRIu64 " values compared", name, result->compared);
     if (result->is_exact) {
         text_add(out, " exactly");
-    } else if (result->finding_count == 0) {
+    } else if (result->finding_count + outcome->scope.dropped_count == 0) {
         text_add(out, " within the bands");
     }
     text_add(out, ", %" PRIu32 " worse, %" PRIu32 " better", count_worse(result, false),
@@ -253,6 +306,10 @@ void baseline_add_heading(const struct baseline_outcome *outcome, struct text *o
     }
     if (undecided > 0) {
         text_add(out, ", %" PRIu32 " moved but undecided", undecided);
+    }
+    if (outcome->scope.lost_count > 0) {
+        text_add(out, "; %" PRIu32 " guarantee%s lost", outcome->scope.lost_count,
+                 outcome->scope.lost_count == 1 ? "" : "s");
     }
     text_add(out, "\n");
 }

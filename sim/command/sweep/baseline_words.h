@@ -12,6 +12,7 @@ struct baseline_outcome {
     struct corrections_since since; /* the baseline was saved; it was run without those of defaults */
     struct baseline_result result;
     struct baseline_labels labels;
+    struct baseline_scope scope;
 };
 
 const char *baseline_change_word(enum baseline_change change);
@@ -26,9 +27,16 @@ struct baseline_words {
 };
 struct baseline_words baseline_words_of(const struct scenario *scenario, const struct baseline_finding *finding);
 
+/* Guarantees that a system has lost under the same faults share their words: "linearizable, progress", "under crash".
+ * False: those of an earlier one include the one with this index. */
+bool baseline_lost_words(const struct baseline_scope *scope, uint32_t index, struct baseline_words *words);
+/* Undecided figures are only counted, and a dropped fault or region stands for its figures. */
+bool baseline_is_listed(const struct baseline_outcome *outcome, const struct baseline_finding *finding);
+
 /* These append lines. The first says how the scenario was compared, and counts the changes. */
 void baseline_add_heading(const struct baseline_outcome *outcome, struct text *out);
 void baseline_add_corrections(const struct baseline_outcome *outcome, struct text *out); /* a part of that heading */
+void baseline_add_dropped(const struct baseline_outcome *outcome, struct text *out);     /* likewise */
 /* A line for each change that fails the check, or for each other one. */
 void baseline_add_changes(const struct baseline_outcome *outcome, bool are_failures, const char *indent,
                           struct text *out);

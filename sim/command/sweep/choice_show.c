@@ -138,7 +138,7 @@ static void add_ruled_out(const struct choice *choice, struct text *out) {
 /* A finding can rule out a design whose checks hold. That leaves the exit status alone. */
 void choice_print_verdict(const struct choice *choice, enum exit_status status, uint32_t warnings) {
     if (choice->row_count == 0) {
-        report_last_line(verdict_of_exit(status), warnings, "", stdout);
+        report_last_status(status, warnings, "", stdout);
         return;
     }
     const uint32_t seeds = choice->rows[0].runs, out = (uint32_t)__builtin_popcountll(best_ruled_out(choice));
@@ -155,7 +155,7 @@ void choice_print_verdict(const struct choice *choice, enum exit_status status, 
         printf("%sNO DESIGN IS LEFT%s%s\n", has_colour ? TERMINAL_BOLD TERMINAL_RED : "",
                has_colour ? TERMINAL_PLAIN : "", rest.bytes);
     } else {
-        report_last_line(verdict_of_exit(status), warnings, rest.bytes, stdout);
+        report_last_status(status, warnings, rest.bytes, stdout);
     }
     text_free(&rest);
 }

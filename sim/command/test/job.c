@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/command/base/github.h"
+#include "sim/command/base/one_scenario.h"
 #include "sim/command/base/plugin.h"
 #include "sim/command/hunt/hunt.h"
 #include "sim/command/sweep/baseline.h"
@@ -56,7 +57,7 @@ enum exit_status job_check_options(const struct invocation *line) {
                                (int)length, at);
         }
     }
-    return EXIT_HELD;
+    return baseline_check_sets(line);
 }
 
 /* ---- Points ---- */
@@ -83,6 +84,16 @@ static struct test_point *add_step(struct test *test, const char *path, char *la
     return point;
 }
 
+/* "in a hunt", after the name of the design if there is one; free() it. */
+static char *label_step(const char *design, const char *step) {
+    return design != NULL ? memory_format("\"%s\" %s", design, step) : memory_text(step);
+}
+
+/* Whether the further steps take the scenario of this point, or would have done so without an interruption. */
+static bool is_taken(const struct test_point *point) {
+    return (point->skipped == NULL || test_was_stopped(point)) && point->status != EXIT_INPUT;
+}
+
 /* For a failure that no command has told. */
 static void tell_github(const struct test *test, const struct test_point *point) {
     const struct github_failure failure = {.path = point->path, .label = point->design_label, .output = point->output};
@@ -93,11 +104,12 @@ static void tell_github(const struct test *test, const struct test_point *point)
 
 /* ---- The baseline ---- */
 
+#define AGAINST_BASELINE "against the baseline"
+
 struct comparing {
     struct test *test;
     const char *file;
     enum exit_status worst;
-    uint32_t count;
 };
 
 static void take_comparison(void *context, const char *name, enum exit_status status, const char *lines,
@@ -111,11 +123,10 @@ static void take_comparison(void *context, const char *name, enum exit_status st
             path = files->paths[i];
         }
     }
-    char *label = setting != NULL ? memory_format("\"%s\" against the baseline", setting + strlen(" " DESIGN_SETTING))
-                                  : memory_text(path != comparing->file ? "against the baseline" : "as a baseline");
+    char *label = label_step(setting != NULL ? setting + strlen(" " DESIGN_SETTING) : NULL,
+                             path != comparing->file ? AGAINST_BASELINE : "as a baseline");
     add_step(comparing->test, path, label, status, lines)->wall_s = wall_s;
     comparing->worst = exit_worse(comparing->worst, status);
-    comparing->count += path != comparing->file;
 }
 
 static void compare(struct test *test, const struct invocation *line, struct text *summary) {
@@ -123,6 +134,7 @@ static void compare(struct test *test, const struct invocation *line, struct tex
                                          .file = option_text(line, "--baseline"),
                                          .paths = line->operands,
                                          .path_count = line->operand_count,
+                                         .sets = test_own_sets(test->sets),
                                          .jobs = options_jobs(line),
                                          .with_large = test->with_large};
     struct comparing comparing = {.test = test, .file = order.file};
@@ -138,14 +150,36 @@ static void compare(struct test *test, const struct invocation *line, struct tex
             shell_word(&lines, order.paths[i]);
         }
         summary_add_option(&lines, "--file", order.file);
+        single_add_sets(order.sets, &lines);
         text_add(&lines, "%s\n", summary_plugins());
         tell_github(test, add_step(test, order.file, memory_text("as a baseline"), status, lines.bytes));
         text_free(&lines);
     }
     text_add(&test->notes, "%s", listener.notes.length > 0 ? listener.notes.bytes : "");
-    text_add(&test->totals, " · %u compared with the baseline", comparing.count);
+    text_add(&test->totals, " · %u compared with the baseline", listener.compared);
     text_free(&listener.notes);
     *summary = listener.summary;
+}
+
+static bool has_step(const struct test *test, const char *path, const char *label) {
+    for (size_t i = test->point_count - test->step_count; i < test->point_count; i++) {
+        if (test->points[i].path == path && strcmp(test->points[i].design_label, label) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void skip_comparisons(struct test *test, const struct test_pools *pools) {
+    for (uint32_t i = 0; i < pools->count; i++) {
+        const struct test_point first = test->points[pools->items[i].first];
+        char *label = label_step(first.named_design, AGAINST_BASELINE);
+        if (is_taken(&first) && !has_step(test, first.path, label)) {
+            add_step(test, first.path, label, EXIT_HELD, "")->skipped = TEST_STOPPED;
+        } else {
+            free(label);
+        }
+    }
 }
 
 /* ---- Hunts ---- */
@@ -153,7 +187,9 @@ static void compare(struct test *test, const struct invocation *line, struct tex
 struct prey {
     const char *operand, *design;
     bool is_model;
-    char *name; /* of its results */
+    char *name;                   /* of its results */
+    const struct test_pool *pool; /* of the scenario's own runs; NULL for a model */
+    struct phrase assumed;        /* by its hunt, if that has passed */
 };
 
 struct preys {
@@ -208,12 +244,14 @@ static void add_prey(struct preys *preys, const struct invocation *line, struct 
 }
 
 /* Each scenario or design that ran, the models of --models, and those of plug-ins. */
-static struct preys list_preys(const struct test *test, const struct invocation *line) {
+static struct preys list_preys(const struct test *test, const struct test_pools *pools, const struct invocation *line) {
     const struct model_list *models = built_in_models();
     struct preys preys = {0};
-    for (const struct test_point *it = test->points; it < test->points + test->point_count - test->step_count; it++) {
-        if (it->skipped == NULL && it->status != EXIT_INPUT) {
-            add_prey(&preys, line, (struct prey){.operand = it->path, .design = it->named_design});
+    for (uint32_t i = 0; i < pools->count; i++) {
+        const struct test_point *it = &test->points[pools->items[i].first];
+        if (is_taken(it)) {
+            add_prey(&preys, line,
+                     (struct prey){.operand = it->path, .design = it->named_design, .pool = &pools->items[i]});
         }
     }
     size_t length;
@@ -231,33 +269,46 @@ static struct preys list_preys(const struct test *test, const struct invocation 
 }
 
 /* Returns the number of its runs; 0 if it tested nothing. */
-static uint64_t hunt_one(struct test *test, const struct invocation *line, const struct prey *prey, uint32_t seconds) {
+static uint64_t hunt_one(struct test *test, const struct invocation *line, struct prey *prey, uint32_t seconds) {
     const char *folder = option_text(line, "--out");
     char *out = folder != NULL ? memory_format("%s/%s", folder, prey->name) : NULL;
     char *report = folder != NULL ? memory_format("%s/hunt-%s.html", folder, prey->name) : NULL;
     const bool is_strict = test->is_strict || option_given(line, "--hunt-strict");
-    const struct hunt_order order = {.operand = prey->operand,
-                                     .design = prey->design,
-                                     .seeds = option_seeds(line, "--hunt-seeds"),
-                                     .seconds = seconds,
-                                     .jobs = options_jobs(line),
-                                     .is_strict = is_strict && !prey->is_model, /* a model has only its claims */
-                                     .out = out,
-                                     .report = report,
-                                     .is_stdout_taken = test->is_json};
+    struct hunt_order order = {.operand = prey->operand,
+                               .design = prey->design,
+                               .seeds = option_seeds(line, "--hunt-seeds"),
+                               .seconds = seconds,
+                               .jobs = options_jobs(line),
+                               .is_strict = is_strict && !prey->is_model, /* a model has only its claims */
+                               .out = out,
+                               .report = report,
+                               .is_stdout_taken = test->is_json};
+    if (!prey->is_model) {
+        order.sets = test_own_sets(test->sets);
+        order.known = prey->pool->findings;
+    }
     struct hunt_outcome outcome = {0};
     const double start_s = wall_seconds();
     const enum exit_status status = hunt_for(&order, &outcome);
     const bool is_untested = status == EXIT_INCONCLUSIVE;
-    char *label = prey->design != NULL ? memory_format("\"%s\" in a hunt", prey->design) : memory_text("in a hunt");
+    char *label = label_step(prey->design, "in a hunt");
     struct test_point *point = add_step(test, prey->operand, label, is_untested ? EXIT_HELD : status,
                                         outcome.lines.length > 0 ? outcome.lines.bytes : "");
     point->wall_s = wall_seconds() - start_s;
     point->skipped = is_untested ? "the hunt tested nothing" : NULL;
-    if (point->status == EXIT_HELD && outcome.lines.length > 0) {
+    point->is_repeat = outcome.is_known;
+    if (point->status == EXIT_HELD && stop_signal() != 0) {
+        point->skipped = TEST_STOPPED;
+    } else if (point->status == EXIT_HELD && outcome.lines.length > 0) {
         text_add(&test->notes, "%s %s: %s", prey->operand, label, outcome.lines.bytes);
     } else if (point->status != EXIT_HELD && !outcome.has_told_github) {
         tell_github(test, point);
+    }
+    if (point->status == EXIT_HELD && point->skipped == NULL && outcome.assumed.text[0] != '\0') {
+        prey->assumed = outcome.assumed;
+        text_add(&outcome.lines, "assumed: %s\n", outcome.assumed.text);
+        free(point->output);
+        point->output = memory_text(outcome.lines.bytes);
     }
     text_free(&outcome.lines);
     free(out);
@@ -265,9 +316,31 @@ static uint64_t hunt_one(struct test *test, const struct invocation *line, const
     return is_untested ? 0 : outcome.runs;
 }
 
+/* Hunts with the same assumptions share their lines. */
+static void add_assumptions(const struct preys *preys, struct text *out) {
+    for (uint32_t i = 0; i < preys->count; i++) {
+        const struct prey *prey = &preys->items[i];
+        uint32_t earlier = 0, later = 0;
+        for (uint32_t k = 0; k < preys->count; k++) {
+            const bool is_same = text_is_same(preys->items[k].assumed.text, prey->assumed.text);
+            earlier += is_same && k < i;
+            later += is_same && k > i;
+        }
+        if (prey->assumed.text[0] == '\0' || earlier > 0) {
+            continue;
+        }
+        text_add(out, "The hunt%s of %s", later > 0 ? "s" : "", prey->pool->name);
+        if (later > 0) {
+            text_add(out, " and %u more", later);
+        }
+        text_add(out, " assumed:\n  %s\n", prey->assumed.text);
+    }
+}
+
 /* One hunt may have nothing to check, but not all of them. */
-static void hunt_all(struct test *test, const struct invocation *line) {
-    struct preys preys = list_preys(test, line);
+static void hunt_all(struct test *test, const struct test_pools *pools, const struct invocation *line,
+                     struct text *assumptions) {
+    struct preys preys = list_preys(test, pools, line);
     struct text error = {0};
     if (option_given(line, "--out") && !output_write(option_text(line, "--out"), NULL, 0, &error)) {
         fprintf(stderr, "spacelike %s: %s", line->command, error.bytes); /* each hunt then fails to write its page */
@@ -280,7 +353,12 @@ static void hunt_all(struct test *test, const struct invocation *line) {
     for (; done < preys.count && stop_signal() == 0; done++) {
         runs += hunt_one(test, line, &preys.items[done], each_s < UINT32_MAX ? (uint32_t)each_s : UINT32_MAX);
     }
-    if (runs == 0 && stop_signal() == 0) {
+    for (uint32_t i = done; i < preys.count; i++) {
+        const struct prey *prey = &preys.items[i];
+        add_step(test, prey->operand, label_step(prey->design, "in a hunt"), EXIT_HELD, "")->skipped = TEST_STOPPED;
+    }
+    add_assumptions(&preys, assumptions);
+    if (runs == 0 && stop_signal() == 0 && test->worst != EXIT_INPUT) {
         tell_github(test, add_step(test, line->operands[0], memory_text("in hunts"), EXIT_INCONCLUSIVE,
                                    "no hunt had anything to check\n"));
     }
@@ -294,18 +372,46 @@ static void hunt_all(struct test *test, const struct invocation *line) {
 
 /* ---- All steps ---- */
 
+static void add_skipped_steps(const struct test *test, struct text *summary) {
+    enum { MOST_NAMED = 100 };
+    struct text lines = {0};
+    uint32_t count = 0;
+    for (size_t i = test->point_count - test->step_count; i < test->point_count; i++) {
+        const struct test_point *it = &test->points[i];
+        if (it->skipped != NULL && count++ < MOST_NAMED) {
+            text_add(&lines, "%s %s: %s\n", it->path, it->design_label, it->skipped);
+        }
+    }
+    if (count > 0) {
+        text_add(summary, "\n### Spacelike's job is partial: %u step%s skipped\n", count, count == 1 ? "" : "s");
+        github_add_code(summary, lines.bytes);
+    }
+    text_free(&lines);
+}
+
 /* GitHub's summary gets the failures first, then the baseline, and then what passed. */
 void job_run(struct test *test, const struct invocation *line) {
     const bool has_failed = test->failed > 0;
-    struct text summary = {0};
+    struct text summary = {0}, assumptions = {0};
+    struct test_pools pools = test_pools_of(test);
     if (github_is_here() && has_failed) {
         test_tell_github(test);
     }
     if (option_given(line, "--baseline") && stop_signal() == 0) {
         compare(test, line, &summary);
     }
-    if (option_duration(line, "--hunt") > 0 && stop_signal() == 0) {
-        hunt_all(test, line);
+    if (option_given(line, "--baseline") && stop_signal() != 0) {
+        skip_comparisons(test, &pools);
+    }
+    if (option_duration(line, "--hunt") > 0) {
+        hunt_all(test, &pools, line, &assumptions);
+    }
+    add_skipped_steps(test, &summary);
+    if (assumptions.length > 0) {
+        text_add(&assumptions, "spacelike hunt SCENARIO --beyond assumes none of this.\n");
+        text_add(&test->notes, "%s", assumptions.bytes);
+        text_add(&summary, "\n### What Spacelike's hunts assumed\n");
+        github_add_code(&summary, assumptions.bytes);
     }
     if (github_is_here() && summary.length > 0) {
         github_add_to_summary(&summary);
@@ -313,5 +419,7 @@ void job_run(struct test *test, const struct invocation *line) {
     if (github_is_here() && !has_failed) {
         test_tell_github(test);
     }
+    test_pools_free(&pools);
+    text_free(&assumptions);
     text_free(&summary);
 }

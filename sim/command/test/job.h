@@ -7,7 +7,7 @@
 
 bool job_is_asked(const struct invocation *line);
 enum exit_status job_check_options(const struct invocation *line); /* prints a message if they are wrong */
-/* Call it when the scenarios have run. After an interruption, it leaves out the remaining steps. */
+/* Call it when the scenarios have run. After an interruption, the remaining steps count as skipped. */
 void job_run(struct test *test, const struct invocation *line);
 
 #endif

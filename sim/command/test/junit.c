@@ -83,11 +83,12 @@ static void add_case(struct text *out, const struct junit_case *test) {
     } else if (test->has_failed) {
         struct text first = {0};
         text_add_bytes(&first, test->output, strcspn(test->output, "\n"));
-        text_add(out, "<failure message=\"");
+        const char *element = test->is_error ? "error" : "failure";
+        text_add(out, "<%s message=\"", element);
         add_xml(out, first.bytes);
         text_add(out, "\">");
         add_xml(out, test->output);
-        text_add(out, "</failure>");
+        text_add(out, "</%s>", element);
         text_free(&first);
     } else if (test->output[0] != '\0') {
         text_add(out, "<system-out>");
@@ -98,17 +99,18 @@ static void add_case(struct text *out, const struct junit_case *test) {
 }
 
 void junit_write(const struct junit_case *cases, size_t count, struct text *out) {
-    size_t failed = 0, skipped = 0;
+    size_t failed = 0, errors = 0, skipped = 0;
     double wall_s = 0;
     for (size_t i = 0; i < count; i++) {
-        failed += cases[i].has_failed;
+        failed += cases[i].has_failed && !cases[i].is_error;
+        errors += cases[i].is_error;
         skipped += cases[i].skipped != NULL;
         wall_s += cases[i].wall_s;
     }
     text_add(out,
              "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuite name=\"spacelike\" tests=\"%zu\" failures=\"%zu\" "
-             "errors=\"0\" skipped=\"%zu\" time=\"%.3f\">\n",
-             count, failed, skipped, wall_s);
+             "errors=\"%zu\" skipped=\"%zu\" time=\"%.3f\">\n",
+             count, failed, errors, skipped, wall_s);
     for (size_t i = 0; i < count; i++) {
         add_case(out, &cases[i]);
     }

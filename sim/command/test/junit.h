@@ -10,6 +10,7 @@ struct junit_case {
     double wall_s;
     const char *skipped; /* the reason why it did not run; NULL: it ran */
     bool has_failed;
+    bool is_error;      /* it has failed because a file could not be read or written */
     const char *output; /* the reason of a failure, whose first line becomes the message; and the findings */
 };
 

@@ -32,8 +32,11 @@ enum { MOST_SEEDS = 1000000 };
 static struct test_point *add_point(struct test *test, const char *path) {
     test->points = memory_grow(test->points, test->point_count, sizeof *test->points);
     struct test_point *point = &test->points[test->point_count++];
-    *point = (struct test_point){
-        .path = path, .about = test->about_count - 1, .expectation = UINT32_MAX, .is_strict = test->is_strict};
+    *point = (struct test_point){.path = path,
+                                 .about = test->about_count - 1,
+                                 .sets = test->sets,
+                                 .expectation = UINT32_MAX,
+                                 .is_strict = test->is_strict};
     return point;
 }
 
@@ -91,7 +94,10 @@ static void add_runs(struct test *test, const char *path, const struct scenario 
 static void add_named_designs(struct test *test, const char *path, const struct named_designs *designs, bool has_seeds,
                               uint64_t first, uint64_t last) {
     for (uint32_t i = 0; i < designs->count; i++) {
-        const struct scenario_options reading = {.models = built_in_models(), .design = designs->names[i]};
+        const struct scenario_options reading = {.models = built_in_models(),
+                                                 .sets = test->sets.items,
+                                                 .set_count = test->sets.count,
+                                                 .design = designs->names[i]};
         struct scenario *scenario = scenario_read(path, &reading, NULL);
         const size_t before = test->point_count;
         add_runs(test, path, scenario, has_seeds, first, last);
@@ -105,7 +111,8 @@ static void add_named_designs(struct test *test, const char *path, const struct 
 /* An unreadable file also counts as a test point, which fails. */
 static void add_points(struct test *test, const char *path, bool has_seeds, uint64_t first, uint64_t last) {
     struct text errors = {0};
-    struct scenario *scenario = test_read_scenario(&(struct test_point){.path = path}, false, 0, &errors);
+    struct scenario *scenario =
+        test_read_scenario(&(struct test_point){.path = path, .sets = test->sets}, false, 0, &errors);
     struct about *about = &test->abouts[test->about_count++];
     if (scenario != NULL) {
         fprintf(stderr, "%s", scenario->warnings); /* once for all seeds */
@@ -137,9 +144,11 @@ static void add_points(struct test *test, const char *path, bool has_seeds, uint
 
 /* ---- In the worker ---- */
 
-static void add_replay(const struct scenario *scenario, const struct run_options *options, struct text *out) {
+static void add_replay(const struct test_point *point, const struct scenario *scenario,
+                       const struct run_options *options, struct text *out) {
+    const struct option_list sets = test_own_sets(point->sets);
     text_add(out, "replay: ");
-    single_replay(scenario, NULL, 0, options, out);
+    single_replay(scenario, sets.items, sets.count, options, out);
     if (scenario->designs.count > 0) {
         summary_add_option(out, "--design", scenario->designs.names[scenario->designs.chosen]);
     }
@@ -148,10 +157,23 @@ static void add_replay(const struct scenario *scenario, const struct run_options
     text_add(out, "%s\n", has_option ? " --strict" : "");
 }
 
+/* Then the lines of that check say all. */
+static bool is_told_by_check(const struct run *run, const struct run_expectation *judged) {
+    struct text words = {0};
+    bool is_told = false;
+    expectation_outcome(judged, &words);
+    for (const struct run_check *it = run->checks; it < run->checks + run->check_count; it++) {
+        is_told = is_told || (run_check_is_unexpected(run, it) && strcmp(it->label, words.bytes) == 0);
+    }
+    text_free(&words);
+    return is_told;
+}
+
 static void add_failures(const struct run *run, const struct findings *findings, struct text *out) {
     for (uint32_t i = 0; i < run->expectation_count; i++) {
         bool is_left = run->options.is_one_of_many && run->expectations[i].expectation->kind == EXPECT_SOMETIMES;
-        if (run->expectations[i].verdict != VERDICT_HOLDS && !is_left) {
+        if (run->expectations[i].verdict != VERDICT_HOLDS && !is_left &&
+            !is_told_by_check(run, &run->expectations[i])) {
             text_add(out, "%s: ", verdict_name(run->expectations[i].verdict));
             expectation_outcome(&run->expectations[i], out);
             text_add(out, "\n");
@@ -174,7 +196,6 @@ static void add_failures(const struct run *run, const struct findings *findings,
     if (lack != NULL) {
         text_add(out, "%s\n", lack);
     }
-    add_replay(run->scenario, &run->options, out);
 }
 
 static enum exit_status run_scenario_point(const struct test_point *point, bool with_hash, struct text *out) {
@@ -189,6 +210,7 @@ static enum exit_status run_scenario_point(const struct test_point *point, bool 
     enum exit_status status = exit_of_verdict(run->verdict);
     if (status != EXIT_HELD) {
         add_failures(run, &account->findings, out);
+        add_replay(point, run->scenario, &run->options, out);
     }
     findings_add_lines(&account->findings, out);
     if (with_hash) {
@@ -257,6 +279,7 @@ static enum exit_status run_share_point(const struct test_point *point, struct t
         add_share_failure(&expectation, kept, runs, out);
         text_add(out, "replay: ");
         command_add(out, "test", point->path);
+        single_add_sets(test_own_sets(point->sets), out);
         if (!has_own) {
             text_add(out, " --seeds %llu-%llu", (unsigned long long)point->first, (unsigned long long)point->last);
         }
@@ -349,8 +372,8 @@ static void print_rest(struct test *test) {
         if (point->is_done) {
             print_point(test, i);
             done++;
-        } else {
-            point->skipped = "not run, because the tests were stopped";
+        } else if (point->skipped == NULL) {
+            point->skipped = TEST_STOPPED;
         }
     }
     if (prints_tap(test)) {
@@ -366,7 +389,7 @@ static void add_replay_of(const struct test_point *point, struct text *out) {
     struct text errors = {0};
     struct scenario *scenario = test_read_scenario(point, point->has_seed, point->seed, &errors);
     if (scenario != NULL) {
-        add_replay(scenario, &(struct run_options){0}, out);
+        add_replay(point, scenario, &(struct run_options){0}, out);
     }
     scenario_free(scenario);
     text_free(&errors);
@@ -482,7 +505,7 @@ static enum exit_status run_all(struct test *test, const struct invocation *line
     if (stopped != 0 && has_all_scenarios) {
         stopped_tell("stopped after the scenarios");
     }
-    if (stopped != 0 && test->is_job) {
+    if (stopped != 0) {
         test->worst = exit_worse(test->worst, EXIT_INCONCLUSIVE);
     }
     if (test->is_json) {
@@ -499,6 +522,7 @@ static enum exit_status run_all(struct test *test, const struct invocation *line
         status = exit_worse(status, test_write_report(test, report, again, wall_seconds() - start));
     }
     if (test->is_terminal) {
+        test->worst = status;
         test_print_summary(test);
     }
     stop_as(stopped);
@@ -511,6 +535,7 @@ static enum exit_status run_test(const struct invocation *line) {
                         .is_job = job_is_asked(line),
                         .is_terminal = has_summary && !option_given(line, "--json"),
                         .has_player = option_given(line, "--player"),
+                        .sets = option_list(line, "--set"),
                         .seed_count = option_number(line, "--seed-count"),
                         .is_strict = option_given(line, "--strict"),
                         .with_large = option_given(line, "--large"),
@@ -552,6 +577,7 @@ static const struct option_row rows[] = {
      .excludes = "--seeds",
      .help = "run each scenario with N seeds, from its own seed on"},
     {ROW_FILE("--from", PATH_INPUT), .help = "start with this scenario"},
+    {ROW_SET_FOR("change a value of each scenario, in all steps"), .excludes = "--list --list-designs"},
     {ROW_STRICT},
     {ROW_ANY_JOBS},
     {.name = "--list",
@@ -618,7 +644,7 @@ const struct command command_test = {
              "  spacelike test scenarios/ --baseline scenarios.baseline --hunt 5min\n",
     .operands = {.least = 1, .most = INT_MAX, .missing = "a scenario or a folder with scenarios"},
     .options = rows,
-    .short_help = {.options = "--seeds --strict --jobs --list --junit --report --json --baseline --hunt",
+    .short_help = {.options = "--seeds --set --strict --jobs --list --junit --report --json --baseline --hunt",
                    .about = "Runs every scenario under the paths. It checks the scenario's expectations and\n"
                             "the guarantees of its models. A terminal gets a summary, and a pipe or a file\n"
                             "gets TAP. The exit status is 0 if everything held, and 3 if nothing ran.\n"},

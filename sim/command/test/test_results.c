@@ -8,12 +8,22 @@
 #include "sim/command/test/junit.h"
 #include "sim/format/json_write.h"
 #include "sim/format/output.h"
+#include "sim/host/stop.h"
 #include "sim/run/words/expectation.h"
 #include "viz/report/html_account.h"
 #include "viz/report/html_cases.h"
 
 #include <stdlib.h>
 #include <string.h>
+
+struct option_list test_own_sets(struct option_list sets) {
+    sets.count -= sets.count > 0 && text_is_same(sets.items[sets.count - 1], STRICT_SETTING);
+    return sets;
+}
+
+bool test_was_stopped(const struct test_point *point) {
+    return point->skipped != NULL && text_is_same(point->skipped, TEST_STOPPED);
+}
 
 char *test_label_of(const struct test_point *point) {
     struct text label = {0};
@@ -35,9 +45,8 @@ char *test_label_of(const struct test_point *point) {
 struct scenario *test_read_scenario(const struct test_point *point, bool has_seed, uint64_t seed, struct text *errors) {
     struct scenario_options options = {
         .models = built_in_models(), .has_seed = has_seed, .seed = seed, .design = point->named_design};
-    static const char *const strict[] = {STRICT_SETTING};
-    options.sets = strict;
-    options.set_count = point->is_strict;
+    options.sets = point->sets.items;
+    options.set_count = point->sets.count;
     return scenario_read(point->path, &options, errors);
 }
 
@@ -88,6 +97,7 @@ enum exit_status test_write_junit(const struct test *test, const char *path) {
                                        .wall_s = point->wall_s,
                                        .skipped = point->skipped,
                                        .has_failed = point->status != EXIT_HELD,
+                                       .is_error = point->status == EXIT_INPUT,
                                        .output = point->output != NULL ? point->output : ""};
     }
     junit_write(cases, test->point_count, &out);
@@ -177,6 +187,9 @@ void test_tell_github(const struct test *test) {
     text_add(&heading, "Spacelike: %zu of %zu passed", cases - count, cases);
     if (cases < points) {
         text_add(&heading, ", %zu skipped", points - cases);
+    }
+    if (stop_signal() != 0 || stop_has_happened()) {
+        text_add(&heading, " (partial: it was stopped)");
     }
     github_tell(heading.bytes, failures, count, test->is_json);
     add_findings_to_summary(test, false);

@@ -6,10 +6,13 @@
 #include "sim/command/base/additions.h"
 #include "sim/command/base/paths.h"
 
+#define TEST_STOPPED "not run, because the tests were stopped"
+
 /* One line of TAP: a scenario with a seed, an expectation over many seeds, or a design of a challenge. */
 struct test_point {
     const char *path;
-    size_t about; /* index of its scenario */
+    size_t about;            /* index of its scenario */
+    struct option_list sets; /* of --set, and then that of --strict */
     bool has_seed, is_strict;
     uint64_t seed;
     uint32_t expectation;                 /* index of an expectation over many seeds; UINT32_MAX: the scenario itself */
@@ -20,6 +23,7 @@ struct test_point {
     char *design_label;                   /* a design of a challenge, or a step of a job; NULL: it is neither */
     const char *skipped;                  /* reason for skipping it; NULL: it runs */
     bool is_done;
+    bool is_repeat; /* a hunt that failed only by what an earlier point reports */
     enum exit_status status;
     double wall_s;
     char *output;              /* diagnostics; for a scenario, they end with its findings */
@@ -32,7 +36,8 @@ struct about {
 };
 
 struct test {
-    uint64_t seed_count; /* for each scenario, from its own seed on; 0: not given */
+    uint64_t seed_count;     /* for each scenario, from its own seed on; 0: not given */
+    struct option_list sets; /* as in a point */
     struct path_list files;
     struct about *abouts; /* one per file */
     size_t about_count;
@@ -52,6 +57,9 @@ struct test {
     enum exit_status worst;
     size_t failed;
 };
+
+struct option_list test_own_sets(struct option_list sets); /* without that of --strict */
+bool test_was_stopped(const struct test_point *point);
 
 /* The label of a test point: "", "seed 7", "expectation 2 over its seeds"; free() it. */
 char *test_label_of(const struct test_point *point);

@@ -11,7 +11,7 @@
 
 enum { MOST_NAMED = 6 }; /* scenarios on one line */
 
-enum { MOST_REASONS = 6 }; /* lines of one failure in a job */
+enum { MOST_REASONS = 10 }; /* lines of one failure in a job; enough for the roles of seven nodes */
 
 /* A list of names, of which only the first are shown. */
 struct name_list {
@@ -69,7 +69,7 @@ static void suggest_cures(const struct test_point *point, struct text *next) {
     }
     struct scenario *scenario = test_read_scenario(point, point->has_seed, point->seed, &errors);
     if (scenario != NULL && curable_by_settings(scenario, point->findings)) {
-        summary_replay(scenario, NULL, 0, &(struct run_options){0}, &replay);
+        summary_replay(scenario, point->sets.items, point->sets.count, &(struct run_options){0}, &replay);
         text_add(next, "%sspacelike why%s --settings", program_folder(), replay.bytes + strlen(run));
     }
     scenario_free(scenario);
@@ -90,7 +90,7 @@ static bool print_failure(const struct test *test, const struct test_pool *pool,
     if (first == NULL) {
         return false;
     }
-    printf("  %s  %s", report_verdict(verdict_of_exit(first->status), wants_colour(stdout)), pool->name);
+    printf("  %s  %s", report_status(first->status, wants_colour(stdout)), pool->name);
     if (pool->count > 1) {
         printf(", in %zu of %zu runs", failed, pool->count);
     }
@@ -106,8 +106,8 @@ static bool print_failure(const struct test *test, const struct test_pool *pool,
 static void print_failed_steps(const struct test *test, struct text *replay) {
     for (size_t i = test->point_count - test->step_count; i < test->point_count; i++) {
         const struct test_point *point = &test->points[i];
-        if (has_failed(point)) {
-            printf("  %s  %s %s\n", report_verdict(verdict_of_exit(point->status), wants_colour(stdout)), point->path,
+        if (has_failed(point) && !point->is_repeat) {
+            printf("  %s  %s %s\n", report_status(point->status, wants_colour(stdout)), point->path,
                    point->design_label);
             print_reasons(test, point, replay);
         }
@@ -163,6 +163,11 @@ void test_print_summary(const struct test *test) {
         }
     }
     print_failed_steps(test, &replay);
+    for (size_t i = test->point_count - test->step_count; i < test->point_count; i++) {
+        if (test->points[i].skipped != NULL) {
+            add_name(&skipped, phrase_of("%s %s", test->points[i].path, test->points[i].design_label).text);
+        }
+    }
     if (held.count > 0) {
         printf("  %s  ", report_verdict(VERDICT_HOLDS, wants_colour(stdout)));
         print_names(&held, 16);
@@ -181,7 +186,7 @@ void test_print_summary(const struct test *test) {
     const struct phrase failures = phrase_of("%u of ", failed);
     const struct phrase rest = phrase_of(" · %s%u scenario%s%s", failed > 0 ? failures.text : "", ran,
                                          ran == 1 ? "" : "s", test->totals.length > 0 ? test->totals.bytes : "");
-    report_last_line(verdict_of_exit(test->worst), warnings, rest.text, stdout);
+    report_last_status(test->worst, warnings, rest.text, stdout);
     text_free(&replay);
     test_pools_free(&pools);
 }

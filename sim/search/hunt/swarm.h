@@ -45,7 +45,17 @@ struct swarm_options {
     bool has_no_triggers;             /* no fault waits for a message */
     bool adds_unclaimed;    /* also judges the checks that `scenario` expects to hold, and its models do not claim */
     bool varies_own_faults; /* every fifth seed keeps the faults of `scenario`, with other times and targets */
+    uint32_t demanded;      /* from swarm_find_demanded, in a strict hunt; otherwise 0 */
 };
+
+/* Kinds of faults, as bits. The first are those that some seed may draw, because each system has a claim under them.
+ * The second are the others that a check of safety in "expect" has to survive: no setting spares it crashes, pauses,
+ * partitions and the loss of messages. */
+uint32_t swarm_find_covered(const struct scenario *scenario);
+uint32_t swarm_find_demanded(const struct scenario *scenario);
+/* A demanded kind that this seed has drawn; FAULT_KIND_COUNT: none. */
+enum fault_kind swarm_find_beyond(const struct swarm_options *options, uint64_t seed);
+double swarm_find_drift_ppm(const struct scenario *scenario); /* the bound that drawn clocks stay within */
 
 /* The scenario of a seed; its text is in `resolved`. Returns NULL with messages if the options cannot produce a valid
  * one. Free with scenario_free. */

@@ -334,17 +334,76 @@ static uint32_t kinds_understood(const struct scenario *draft) {
     return understood;
 }
 
-void swarm_find_limits(struct swarm *swarm, const struct scenario *draft) {
+uint32_t swarm_find_covered(const struct scenario *scenario) {
+    uint32_t covered = UINT32_MAX;
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        const uint32_t claimed = faults_of_claims(scenario, i);
+        const uint32_t tolerated = claimed == 0 || claimed == UINT32_MAX ? common_kinds() : claimed;
+        covered &= tolerated & ~lost_with_power(&scenario->systems[i], tolerated);
+    }
+    return covered;
+}
+
+static bool expects_safety(const struct scenario *scenario) {
+    for (uint32_t i = 0; i < scenario->expectation_count; i++) {
+        const struct expectation *it = &scenario->expectations[i];
+        const struct check *check = it->kind == EXPECT_CHECK ? check_find(it->subject) : NULL;
+        const bool is_hunted = !it->is_violated && !it->is_for_own_faults && (it->seed_last == 0 || it->about != NULL);
+        if (check != NULL && !check->is_timely && is_hunted) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The author of a program names its faults in the parameter "survives". */
+uint32_t swarm_find_demanded(const struct scenario *scenario) {
+    const uint32_t ordinary = 1u << FAULT_CRASH | 1u << FAULT_PAUSE | 1u << FAULT_PARTITION | 1u << FAULT_DEGRADE;
+    if (!expects_safety(scenario) || scenario_has_programs(scenario)) {
+        return 0;
+    }
+    return ordinary & ~swarm_find_covered(scenario);
+}
+
+/* Such a seed may draw the demanded kinds, and so judges only the expected checks of safety. The others test claims. */
+static bool is_demanding(const struct swarm_options *options, uint64_t seed) {
+    return options->demanded != 0 && seed % 2 == 1 && seed % SWARM_OWN_TURN != 0;
+}
+
+enum fault_kind swarm_find_beyond(const struct swarm_options *options, uint64_t seed) {
+    struct text errors = {0};
+    struct scenario *drawn = is_demanding(options, seed) ? swarm_draw(options, seed, &errors) : NULL;
+    enum fault_kind found = FAULT_KIND_COUNT;
+    for (uint32_t i = 0; drawn != NULL && i < drawn->fault_count; i++) {
+        if ((options->demanded & 1u << drawn->faults[i].kind) != 0) {
+            found = drawn->faults[i].kind;
+        }
+    }
+    scenario_free(drawn);
+    text_free(&errors);
+    return found;
+}
+
+double swarm_find_drift_ppm(const struct scenario *scenario) {
     double least = 1e9;
-    swarm->allowed = ~swarm->forbidden;
-    for (uint32_t i = 0; i < swarm->system_count; i++) {
-        double bound = drift_bound(&draft->systems[i]);
-        uint32_t tolerated = tolerated_by(swarm, draft, i);
-        swarm->allowed &= tolerated & ~lost_with_power(&draft->systems[i], tolerated);
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        const double bound = drift_bound(&scenario->systems[i]);
         least = bound < least ? bound : least;
     }
+    return least;
+}
+
+void swarm_find_limits(struct swarm *swarm, const struct scenario *draft) {
+    swarm->allowed = ~swarm->forbidden;
+    for (uint32_t i = 0; i < swarm->system_count; i++) {
+        uint32_t tolerated = tolerated_by(swarm, draft, i);
+        swarm->allowed &= tolerated & ~lost_with_power(&draft->systems[i], tolerated);
+    }
+    if (is_demanding(swarm->options, swarm->seed)) {
+        swarm->allowed |= swarm->options->demanded;
+    }
     const struct boundary *boundary = swarm->edge != NULL ? swarm->edge : swarm->options->boundary;
-    swarm_allow_drift(swarm, least);
+    swarm_allow_drift(swarm, swarm_find_drift_ppm(draft));
     swarm->forced = boundary != NULL && boundary->faults != NULL ? kinds_named(boundary->faults) : 0;
     swarm->allowed = swarm->options->goes_beyond ? kinds_understood(draft) : swarm->allowed | swarm->forced;
 }
@@ -468,6 +527,9 @@ void swarm_add_expectations(const struct swarm *swarm, const struct scenario *dr
         }
         if (swarm->options->adds_unclaimed && own != NULL && json_get(own, "seeds") == NULL) {
             is_wanted = is_wanted || swarm->has_own_faults || has_room(swarm, row);
+        }
+        if (is_demanding(swarm->options, swarm->seed) && !is_violated) {
+            is_wanted = is_wanted && own != NULL && !row->is_timely;
         }
         if (is_wanted && !check_is_absent(row)) {
             cJSON *wanted = cJSON_CreateObject();

@@ -17,6 +17,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 char *baseline_name(struct store *store) {
     cJSON *sets = cJSON_Parse(store_provenance(store, "sets"));
@@ -40,10 +41,35 @@ static bool is_same_scenario(const char *kept, struct store *store) {
            released_scenario_hash(hash) == today;
 }
 
-/* By its name, or else by its content. NULL: the baseline does not have it. */
-static const cJSON *find_kept(const struct baseline *baseline, struct store *store) {
+bool baseline_is_changed(const cJSON *kept, struct store *store) {
+    return !is_same_scenario(text_of(kept, "hash"), store);
+}
+
+/* Returns the part of the name that follows its path; NULL: there is no such file. */
+static const char *find_file(const char *name, struct stat *file) {
+    const char *design = strstr(name, " " DESIGN_SETTING), *rest = design != NULL ? design : name + strlen(name);
+    char *path = memory_format("%.*s", (int)(rest - name), name);
+    const bool exists = stat(path, file) == 0;
+    free(path);
+    return exists ? rest : NULL;
+}
+
+bool baseline_is_same_name(const char *one, const char *other) {
+    struct stat files[2];
+    const char *design = find_file(one, &files[0]), *other_design = find_file(other, &files[1]);
+    if (design == NULL || other_design == NULL) {
+        return strcmp(one, other) == 0;
+    }
+    return files[0].st_dev == files[1].st_dev && files[0].st_ino == files[1].st_ino &&
+           strcmp(design, other_design) == 0;
+}
+
+const cJSON *baseline_find_kept(const struct baseline *baseline, struct store *store) {
     char *name = baseline_name(store);
     const cJSON *scenarios = json_get(baseline->stored.tree, "scenarios"), *kept = json_get(scenarios, name);
+    for (const cJSON *other = scenarios->child; other != NULL && kept == NULL; other = other->next) {
+        kept = baseline_is_same_name(other->string, name) ? other : NULL;
+    }
     free(name);
     for (const cJSON *other = scenarios->child; other != NULL && kept == NULL; other = other->next) {
         kept = is_same_scenario(text_of(other, "hash"), store) ? other : NULL;
@@ -57,7 +83,7 @@ static uint64_t count_seeds(const struct baseline *baseline, const cJSON *kept) 
 }
 
 uint64_t baseline_seed_count(const struct baseline *baseline, struct store *store) {
-    return count_seeds(baseline, find_kept(baseline, store));
+    return count_seeds(baseline, baseline_find_kept(baseline, store));
 }
 
 const char *baseline_scenario(const struct baseline *baseline, uint32_t index) {
@@ -176,7 +202,7 @@ static bool write_summary(struct json_writer *json, struct store *store, struct 
     return is_good;
 }
 
-bool baseline_add(struct json_writer *json, struct store *store, struct text *error) {
+bool baseline_add(struct json_writer *json, struct store *store, const struct scenario *scenario, struct text *error) {
     struct writer writer = {.json = json};
     char *name = baseline_name(store);
     json_begin_object_lines(json, name);
@@ -184,6 +210,7 @@ bool baseline_add(struct json_writer *json, struct store *store, struct text *er
     json_put_string(json, "hash", store_provenance(store, "scenario_hash"));
     json_put_count(json, "scenario_version", version_of_store(store));
     json_put_count(json, "revision", revision_of_store(store));
+    baseline_put_scope(json, scenario);
     bool is_good = write_traces(json, "traces", store, error) && write_summary(json, store, error);
     json_begin_object_lines(json, "metrics");
     is_good = is_good && store_query(store,
@@ -359,6 +386,7 @@ struct bands {
     const struct baseline *baseline;
     double band, luck;
     size_t old_seeds, new_seeds;
+    bool tests_less; /* a fault or a region is dropped, which may be why a figure looks better */
 };
 
 /* Metrics that were not chosen are only checked for existence. */
@@ -379,6 +407,9 @@ static void compare_within(struct baseline_result *result, const struct bands *b
     double limit = baseline_limit(metric, was, bands->band);
     if (record_is_of_table(window) && metric_unit(metric) == UNIT_SECONDS) {
         limit = fmax(limit, BASELINE_LEAST_STOP_BAND * bands->band / BASELINE_BAND);
+    }
+    if (bands->tests_less && new->count > 0 && change_of(metric, was, is) == BASELINE_BETTER) {
+        return;
     }
     size_t wanted = 0;
     switch (baseline_judge(old, new, chosen ? limit : INFINITY, bands->luck, &wanted)) {
@@ -429,12 +460,12 @@ static bool compare_warnings(const struct baseline *baseline, const cJSON *kept,
     return is_good;
 }
 
-bool baseline_compare(const struct baseline *baseline, struct store *store, double band, struct baseline_result *result,
-                      struct text *error) {
+bool baseline_compare(const struct baseline *baseline, struct store *store, const struct baseline_scope *scope,
+                      double band, struct baseline_result *result, struct text *error) {
     *result = (struct baseline_result){0};
-    const cJSON *kept = find_kept(baseline, store);
+    const cJSON *kept = baseline_find_kept(baseline, store);
     result->is_known = kept != NULL;
-    result->is_changed = result->is_known && !is_same_scenario(text_of(kept, "hash"), store);
+    result->is_changed = result->is_known && baseline_is_changed(kept, store);
     if (!result->is_known) {
         return true;
     }
@@ -447,6 +478,7 @@ bool baseline_compare(const struct baseline *baseline, struct store *store, doub
     const cJSON *metrics = json_get(kept, "metrics");
     struct bands bands = {.baseline = baseline,
                           .band = band,
+                          .tests_less = scope->dropped_count > 0,
                           .luck = luck_of_each(baseline, metrics),
                           .old_seeds = (size_t)count_seeds(baseline, kept)};
     result->is_blind = !result->is_exact && !baseline_can_judge(bands.old_seeds, bands.luck);
@@ -477,11 +509,13 @@ bool baseline_compare(const struct baseline *baseline, struct store *store, doub
          metric = metric->next) {
         for (const cJSON *window = metric->child; window != NULL && is_good; window = window->next) {
             read_old(window, &old);
-            is_good = read_new(store, metric->string, window->string, &new, error);
+            const struct phrase today = baseline_find_window(scope, window->string);
+            is_good = read_new(store, metric->string, today.text, &new, error);
             if (is_good && result->is_exact) {
                 compare_exactly(result, metric->string, window->string, &old, &new);
             } else if (is_good) {
-                compare_within(result, &bands, metric->string, window->string, &old, &new);
+                compare_within(result, &bands, metric->string, today.text[0] != '\0' ? today.text : window->string,
+                               &old, &new);
             }
         }
     }
@@ -499,7 +533,7 @@ static bool was_measured(struct pacelc_evidence evidence, const char *old) {
 
 bool baseline_compare_labels(const struct baseline *baseline, struct store *store, struct baseline_labels *changed,
                              struct text *error) {
-    const cJSON *kept = json_get(find_kept(baseline, store), "labels");
+    const cJSON *kept = json_get(baseline_find_kept(baseline, store), "labels");
     struct point_summary *points = NULL;
     uint64_t count = 0;
     const bool is_good = cJSON_GetArraySize(kept) == 0 || points_read(store, &points, &count, error);

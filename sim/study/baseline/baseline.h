@@ -8,6 +8,7 @@
 #define SIM_STUDY_BASELINE_BASELINE_H
 
 #include "sim/format/json_write.h"
+#include "sim/study/baseline/baseline_scope.h"
 #include "sim/study/sweep/store.h"
 
 #define BASELINE_BAND 0.1                /* share of the value, for durations, counts and rates */
@@ -70,7 +71,8 @@ void baseline_choose(struct baseline *baseline, const char *const *metrics, uint
 
 bool baseline_is_usual(const char *metric, const char *window); /* whether it is compared if no metrics are given */
 
-char *baseline_name(struct store *store); /* "shop.json", or "shop.json design=raft"; free() it */
+char *baseline_name(struct store *store);                       /* "shop.json", or "shop.json design=raft"; free() it */
+bool baseline_is_same_name(const char *one, const char *other); /* also if they reach one file by different paths */
 
 /* Sets the number of seeds that a baseline needs to notice a slower failover, as far as the store's runs show. */
 enum { BASELINE_MOST_SAVED = 40 };
@@ -78,12 +80,12 @@ bool baseline_seeds_wanted(struct store *store, uint64_t *wanted, struct text *e
 
 /* To write a baseline: begin it, add the results of each scenario (point 0 of its store), then end it. */
 void baseline_begin(struct json_writer *json, const char *version, const char *commit, uint64_t first, uint64_t last);
-bool baseline_add(struct json_writer *json, struct store *store, struct text *error);
+bool baseline_add(struct json_writer *json, struct store *store, const struct scenario *scenario, struct text *error);
 void baseline_end(struct json_writer *json);
 
 /* Compares the results of a scenario, of this version and commit, with the baseline. Free with baseline_free_result. */
-bool baseline_compare(const struct baseline *baseline, struct store *store, double band, struct baseline_result *result,
-                      struct text *error);
+bool baseline_compare(const struct baseline *baseline, struct store *store, const struct baseline_scope *scope,
+                      double band, struct baseline_result *result, struct text *error);
 void baseline_free_result(struct baseline_result *result);
 
 /* `mechanisms` are the corrections that have touched the scenario since the baseline was saved, and that nothing

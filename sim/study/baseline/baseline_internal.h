@@ -20,6 +20,16 @@ struct baseline {
 void baseline_add_finding(struct baseline_result *result, enum baseline_change change, const char *metric,
                           const char *window, double was, double is);
 
+/* The entry of the store's scenario: by its name, its file, or else its content. NULL: the baseline has none. */
+const cJSON *baseline_find_kept(const struct baseline *baseline, struct store *store);
+bool baseline_is_changed(const cJSON *kept, struct store *store);
+
+/* ---- baseline_scope.c and baseline_guarantees.c ---- */
+
+void baseline_put_scope(struct json_writer *json, const struct scenario *scenario);
+void baseline_put_guarantees(struct json_writer *json, const struct scenario *scenario);
+void baseline_compare_guarantees(const cJSON *kept, const struct scenario *scenario, struct baseline_scope *scope);
+
 /* ---- baseline_warnings.c ---- */
 
 void baseline_put_known_warnings(struct json_writer *json);

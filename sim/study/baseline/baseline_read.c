@@ -91,6 +91,55 @@ static bool check_warnings(struct stored_json *stored, const cJSON *object, cons
     return true;
 }
 
+static bool check_texts(struct stored_json *stored, const cJSON *parent, const char *expected) {
+    const cJSON *item;
+    cJSON_ArrayForEach(item, parent) {
+        if (!cJSON_IsString(item)) {
+            return stored_json_fail(stored, parent, item, expected);
+        }
+    }
+    return true;
+}
+
+static bool check_faults(struct stored_json *stored, const cJSON *faults) {
+    const cJSON *item;
+    cJSON_ArrayForEach(item, faults) {
+        const double at_ms = cJSON_IsObject(item) ? cJSON_GetNumberValue(json_get(item, "at_ms")) : -1;
+        const bool has_time = at_ms >= 0 && at_ms <= (double)SIM_NEVER / (double)SIM_MILLISECOND;
+        if (!has_time || !cJSON_IsString(json_get(item, "name")) || !cJSON_IsString(json_get(item, "kind"))) {
+            return stored_json_fail(stored, faults, item, "an object with \"name\", \"kind\" and \"at_ms\"");
+        }
+    }
+    return true;
+}
+
+/* Older baselines have none of the three. */
+static bool check_scope(struct stored_json *stored, const cJSON *scenario) {
+    const cJSON *systems = json_get(scenario, "guarantees"), *faults = json_get(scenario, "faults"),
+                *regions = json_get(scenario, "regions"), *system;
+    if (systems == NULL && faults == NULL && regions == NULL) {
+        return true;
+    }
+    if (!cJSON_IsObject(systems)) {
+        return stored_json_fail(stored, scenario, systems, "\"guarantees\", an object of systems");
+    }
+    if (!cJSON_IsArray(faults)) {
+        return stored_json_fail(stored, scenario, faults, "\"faults\", an array of faults and phases");
+    }
+    if (!cJSON_IsArray(regions)) {
+        return stored_json_fail(stored, scenario, regions, "\"regions\", an array of names");
+    }
+    cJSON_ArrayForEach(system, systems) {
+        if (!cJSON_IsObject(system)) {
+            return stored_json_fail(stored, systems, system, "an object of checks");
+        }
+        if (!check_texts(stored, system, "kinds of faults, such as \"crash pause\"")) {
+            return false;
+        }
+    }
+    return check_faults(stored, faults) && check_texts(stored, regions, "the name of a region, in double quotes");
+}
+
 /* A scenario may have more seeds than the baseline's range. */
 static bool read_seed_count(struct baseline *baseline, const cJSON *scenario, uint64_t *seeds) {
     const cJSON *own = json_get(scenario, "seed_count");
@@ -122,7 +171,8 @@ static bool check_scenario(struct baseline *baseline, const cJSON *scenario) {
         return false;
     }
     bool is_good = check_text(stored, scenario, "hash", "the hash of the scenario, in double quotes") &&
-                   check_labels(stored, scenario) && check_warnings(stored, scenario, "warnings");
+                   check_labels(stored, scenario) && check_warnings(stored, scenario, "warnings") &&
+                   check_scope(stored, scenario);
     cJSON_ArrayForEach(metric, metrics) {
         if (!cJSON_IsObject(metric)) {
             is_good = stored_json_fail(stored, metrics, metric, "an object of windows, each with its values");

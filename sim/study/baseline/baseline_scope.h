@@ -1,0 +1,36 @@
+/* What a scenario promises, and what it puts to the test: its guarantees, faults, phases and regions with clients. Its
+ * figures often improve when it gives up one of these. So a baseline stores them too. */
+#ifndef SIM_STUDY_BASELINE_BASELINE_SCOPE_H
+#define SIM_STUDY_BASELINE_BASELINE_SCOPE_H
+
+#include "sim/run/words/phrase.h"
+#include "sim/scenario/scenario.h"
+
+/* How a scenario differs from its baseline. Texts last as long as both of them. All zero: in nothing. */
+struct baseline_scope {
+    struct baseline_guarantee {
+        const char *system, *check;
+        uint32_t kinds; /* of faults, as bits, under which it is lost; 0: it is lost even without faults */
+    } * lost;           /* those that the scenario expects come first */
+    struct baseline_part {
+        const char *what; /* "fault", "phase" or "region"; an older baseline has "fault or phase" */
+        const char *name;
+    } * dropped;
+    struct baseline_renaming {
+        const char *was, *is; /* `is` is NULL if it is dropped */
+    } * renamed;              /* faults and phases */
+    uint32_t lost_count, dropped_count, renamed_count;
+    bool is_stored;         /* false for an older baseline, whose windows tell what is dropped */
+    bool has_other_periods; /* the numbers of the periods in the table of service may have shifted */
+};
+
+struct baseline;
+struct store;
+struct baseline_scope baseline_compare_scope(const struct baseline *baseline, struct store *store,
+                                             const struct scenario *scenario);
+void baseline_free_scope(struct baseline_scope *scope);
+
+/* Today's name for a window of the baseline; "": there is no such window any more. */
+struct phrase baseline_find_window(const struct baseline_scope *scope, const char *window);
+
+#endif
