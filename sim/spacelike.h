@@ -919,7 +919,7 @@ enum probe_kind {
      * of the run counts with its age. Both kinds are left out of the trace hash. */
     PROBE_PENDING,
     PROBE_SETTLED,
-    /* The remaining kinds are for the checks raft-steps, paxos-steps and lease-reads, and are left out of the trace
+    /* The remaining kinds are for the checks of docs/reference/steps.md, and they are all left out of the trace
      * hash. Sets of nodes are bits, in the order of node_peer. Publish a vote, entry, promise or acceptance right after
      * the write that stores it: it counts as durable when the node's newest write is. */
     /* The node runs Raft, and a is the set of voters by which it counts, from the entry with index c (0: the first
@@ -943,8 +943,38 @@ enum probe_kind {
     /* As leader of term b, the node grants node a a read lease of c nanoseconds, and commits nothing without it. With
      * b = 0, it no longer waits for that node. The holder's PROBE_LEASE_READ names the term of the grant. */
     PROBE_GRANT,
+    PROBE_HEARD_TERM, /* the node has handled a reply in which node a names its own term, b */
+    /* The node gives a client the result of index a of its log. c is the content hash of that client's command. */
+    PROBE_ANSWER,
+    /* With a = 1, the leader holds a change of voters back until the new ones have index b. With a = 0, it has stopped
+     * waiting for them. */
+    PROBE_CATCH_UP,
+    /* The node uses version a of the ring, which is in state c (enum probed_ring). b is the set of its old and new
+     * nodes. Each step of a change has the next version. Publish this at boot and at each step. */
+    PROBE_RING,
+    /* The node is in region c. Its next PROBE_WAIT is for b replicas (0: a majority) in scope a (enum probed_scope).
+     * Also publish this at boot. */
+    PROBE_LEVEL,
+    /* The set of replicas c is not enough for an operation. Its key has the replicas a in one ring, and b in the other;
+     * b is 0 if that ring does not count. */
+    PROBE_WAIT,
+    /* PROBE_GIVE: the node has version b of key a on disk, and node c is to take it over. PROBE_HOLD: the node has
+     * version b of key a; publish this for each key before PROBED_RING_SWITCHED. A merge never lowers a version. With c
+     * = 1, the node drops a deleted key, so nobody has to take it over. */
+    PROBE_GIVE,
+    PROBE_HOLD,
+    PROBE_STREAMED, /* a new replica has confirmed key a to the node */
     PROBE_KIND_COUNT
 };
+
+enum probed_ring {
+    PROBED_RING_STEADY,
+    PROBED_RING_CHANGING,
+    PROBED_RING_SWITCHED /* it still changes, but the new replicas serve reads */
+};
+
+/* The replicas that count: all, those in the coordinator's region if it has any, or those of each region separately. */
+enum probed_scope { PROBED_ALL_REGIONS, PROBED_OWN_REGION, PROBED_EACH_REGION };
 
 struct probe {
     sim_time at;

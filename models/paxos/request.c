@@ -57,6 +57,10 @@ void px_answer(struct node *node, struct paxos *px, uint64_t slot, struct reply 
     struct px_waiter *waiter = node_table_find(&px->waiters, slot);
     if (waiter != NULL) {
         assert(px->role == PX_LEADER); /* a former leader's slot may hold another client's command */
+        struct px_command own = px_slot_find(px, slot)->command;
+        own.session = waiter->request.session;
+        own.sequence = waiter->request.sequence;
+        node_probe(node, PROBE_ANSWER, slot, 0, px_command_hash(&own));
         node_reply(node, &waiter->request, reply);
         node_table_remove(node, &px->waiters, waiter);
     }

@@ -1,5 +1,5 @@
 /* A read at its coordinator: it asks r replicas, and returns the newest of their versions. */
-#include "models/quorum/quorum.h"
+#include "models/quorum/ring_probes.h"
 
 #include <assert.h>
 #include <string.h>
@@ -149,5 +149,7 @@ void quorum_on_read_reply(struct node *node, struct quorum *quorum, const struct
         quorum_start_write(node, quorum, operation);
     } else if (quorum_has_quorum(operation)) {
         quorum_read_has_quorum(node, quorum, operation);
+    } else {
+        quorum_probe_wait(node, operation, QUORUM_TO_READ, operation->answered);
     }
 }

@@ -1,5 +1,5 @@
 /* A write at its coordinator: it goes to all home replicas, and is done when w of them have it on disk. */
-#include "models/quorum/quorum.h"
+#include "models/quorum/ring_probes.h"
 
 #include <assert.h>
 #include <string.h>
@@ -124,6 +124,8 @@ void quorum_on_write_ack(struct node *node, struct quorum *quorum, const struct 
                              __builtin_popcount(operation->answered) >= least_acks(quorum_params(node)));
         operation->is_answered = true;
         node_reply(node, &operation->request, (struct reply){.status = REPLY_OK});
+    } else if (!operation->is_answered) {
+        quorum_probe_wait(node, operation, QUORUM_TO_WRITE, operation->answered);
     }
     if (operation->is_answered &&
         (quorum_is_everywhere(operation) || quorum_params(node)->handoff == QUORUM_HANDOFF_NONE)) {

@@ -26,6 +26,11 @@ static bool is_changing(const struct raft *raft) {
            rf_newest_config(raft)->index > raft->commit_index;
 }
 
+static void end_catching_up(struct node *node, struct raft *raft) {
+    raft->change = (struct rf_change){0};
+    node_probe(node, PROBE_CATCH_UP, 0, 0, 0);
+}
+
 static void append_members(struct node *node, struct raft *raft, struct rf_members members) {
     struct rf_entry entry = {.term = raft->ballot.term,
                              .type = RF_ENTRY_MEMBERS,
@@ -55,7 +60,7 @@ static void append_change(struct node *node, struct raft *raft) {
     assert(raft->members.outgoing == 0); /* Raft 6: no change begins during joint consensus */
     /* Ongaro, raft-dev, 2015: the leader has committed an entry of its own term. */
     rf_assert_unless(node, RF_BUG_R11, raft->commit_index >= raft->term_start_index);
-    raft->change = (struct rf_change){0};
+    end_catching_up(node, raft);
     if (rf_params(node)->membership == RF_JOINT && members.voters != raft->members.voters) {
         members.outgoing = raft->members.voters;
     }
@@ -71,6 +76,7 @@ static void begin_round(struct node *node, struct raft *raft) {
     raft->change.round_end = rf_last_index(raft);
     raft->change.round_began = node_monotonic(node);
     raft->change.rounds++;
+    node_probe(node, PROBE_CATCH_UP, 1, raft->change.round_end, 0);
 }
 
 static void begin_joining(struct node *node, struct raft *raft, uint64_t joining) {
@@ -105,16 +111,19 @@ void rf_go_on_with_change(struct node *node, struct raft *raft) {
     } else if (raft->change.rounds < MOST_ROUNDS) {
         begin_round(node, raft);
     } else {
-        raft->change = (struct rf_change){0}; /* too slow: the administrator may ask again */
+        end_catching_up(node, raft); /* too slow: the administrator may ask again */
     }
 }
 
 void rf_give_up_change(struct node *node, struct raft *raft) {
+    /* Raft 6: joint consensus lasts only while the leader waits for a commit, whoever has begun the change. */
+    assert(raft->members.outgoing == 0 || raft->commit_index < raft->term_start_index ||
+           raft->commit_index < rf_newest_config(raft)->index);
     sim_time patience = MOST_SILENT_TIMEOUTS * rf_params(node)->election_timeout[1];
     for (uint32_t i = 0; i < raft->peer_count && raft->change.joining != 0; i++) {
         sim_time silence = node_monotonic(node) - (sim_time)raft->peers[i].marks[RF_MARK_HEARD];
         if ((raft->change.joining >> i & 1) && silence > patience) {
-            raft->change = (struct rf_change){0};
+            end_catching_up(node, raft);
         }
     }
 }

@@ -211,6 +211,7 @@ const struct claim rf_claims[] = {
     {"majority-serves", UNSTALLED_FAULTS, NO_BUG TOO_SLOW UNSTABLE},
     {"promises-kept", FAULTS, NO_BUG},
     {"raft-steps", FAULTS, NO_BUG},
+    {"changes-end", FAULTS, NO_BUG},
     {"lease-reads", FAULTS, NO_BUG "; or reads is lease and a clock drifts by more than max_clock_drift_ppm"},
     {"bounded-staleness", FAULTS,
      NO_BUG "; or stale_reads is not bounded; or a clock drifts by more than max_clock_drift_ppm"},

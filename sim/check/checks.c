@@ -16,6 +16,7 @@
 #include "sim/check/message/missed_messages.h"
 #include "sim/check/message/stuck_messages.h"
 #include "sim/check/programs.h"
+#include "sim/check/progress/changes.h"
 #include "sim/check/progress/majority.h"
 #include "sim/check/progress/progress.h"
 #include "sim/check/progress/stability.h"
@@ -724,6 +725,27 @@ const struct check checks[] = {
                 "can have been elected",
      .variant = STEP_CHECK_LEASE,
      OF_STEPS},
+    {.name = "ring-steps",
+     .met = "every change of the ring obeys its rules",
+     .missed = "a change of the ring breaks a rule",
+     .chance = "step in a change of a ring",
+     .meaning =
+         "While a ring changes, nodes keep in step, new replicas get all their data, and an operation needs only "
+         "its level in both rings",
+     .variant = STEP_CHECK_RING,
+     OF_STEPS},
+    {.name = "changes-end",
+     .met = "every change of members ends",
+     .missed = "a change of members does not end",
+     .chance = "change of members that had time to end",
+     .meaning = "Once all nodes are up and connected, a change of members completes or is abandoned, and no joint "
+                "configuration remains",
+     .judge = changes_judge,
+     .variant = STEP_CHECK_CHANGE,
+     .is_supporting = true,
+     .is_quiet = true,
+     .is_eventual = true,
+     OF_PROBES},
     {.name = "unique-ids",
      .met = "no id is issued twice",
      .missed = "the same id is issued twice",

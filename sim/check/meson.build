@@ -11,7 +11,9 @@ sources = [
   'invariant/step_lease.c',
   'invariant/step_paxos.c',
   'invariant/step_raft.c',
+  'invariant/step_ring.c',
   'invariant/step_rules.c',
+  'invariant/step_voters.c',
   'invariant/step_stuck.c',
 ]
 invariant_lib = static_library('invariant', is_tuned ? run_command(join, sources, check: true).stdout().split('\n') : sources,
@@ -53,6 +55,7 @@ sources = [
   'message/missed_messages.c',
   'message/stuck_messages.c',
   'programs.c',
+  'progress/changes.c',
   'progress/majority.c',
   'progress/progress.c',
   'progress/progress_part.c',

@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/check/little.h"
+#include "sim/check/progress/changes.h"
 #include "sim/check/progress/progress.h"
 #include "sim/load/judged.h"
 #include "sim/machine/halted.h"
@@ -33,6 +34,9 @@ static bool is_named(const struct check *check, const char *names) {
 static bool is_open(const struct run *run, const struct check *check) {
     const struct scenario *scenario = run->scenario;
     if (run->options.skips_claims || check->is_always || scenario_has_programs(scenario)) {
+        return false;
+    }
+    if (changes_are_needed_by(check) && !changes_are_among(scenario->faults, scenario->fault_count)) {
         return false;
     }
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {

@@ -136,10 +136,13 @@ bool lr_claim_stands(const struct claim *claim, const void *given, size_t nodes)
     return !has_two_rows || (params->snapshot_every == 0) == (strcmp(claim->faults, FAULTS) == 0);
 }
 
-/* Every hunt would end at this step, and never get to the others. */
+/* Every hunt would end at these steps, and never get to the others. */
 const char *lr_waived_rules(const void *given) {
     const struct lr_params *params = given;
-    return params->bug == LR_BUG_OLDER_TERM || params->bug == LR_BUG_AS_RELEASED ? NULL : "AdvanceCommitIndex.term";
+    if (params->bug == LR_BUG_AS_RELEASED) {
+        return NULL;
+    }
+    return params->bug == LR_BUG_OLDER_TERM ? "Reconfigure.source" : "AdvanceCommitIndex.term Reconfigure.source";
 }
 
 struct quorum_rule lr_quorum_rule(const void *given, size_t nodes) {

@@ -5,6 +5,7 @@
 #include "sim/check/invariant/step_state.h"
 
 #include <assert.h>
+#include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -93,13 +94,23 @@ void steps_crashed(struct steps *steps, node_id id) {
     node->length_at_crash = mirror_of(steps->invariants, id)->length;
     node->boot++;
     node->own_write = 0;
-    node->has_role = node->is_candidate = false;
+    node->has_role = node->is_candidate = node->are_voters_unjudged = false;
     node->term = node->commit_index = 0;
     node->followed = 0;
     node->vote = NODE_NONE;
 }
 
 /* ---- Judging ---- */
+
+static void judge_answer(struct steps *steps, const struct probe *probe) {
+    const struct log_mirror *mirror = mirror_of(steps->invariants, probe->node);
+    const bool has_entry = probe->a > 0 && probe->a <= mirror->length;
+    if (has_entry && mirror_entry(steps->invariants, mirror, probe->a)->content != probe->c &&
+        step_break(steps, steps->is_raft ? RULE_RAFT_ANSWER : RULE_PAXOS_ANSWER, probe,
+                   "gives a client the result of another command")) {
+        step_fact(steps, "The client's own command is not the one at index %" PRIu64 " of its log", probe->a);
+    }
+}
 
 void steps_judge(struct invariants *invariants, const struct probe *probe) {
     struct steps *steps = invariants->steps;
@@ -119,6 +130,9 @@ void steps_judge(struct invariants *invariants, const struct probe *probe) {
     case PROBE_LOG_RESET: /* a program may start again without a crash of its node */
         steps_crashed(steps, probe->node);
         return;
+    case PROBE_ANSWER:
+        judge_answer(steps, probe);
+        return;
     case PROBE_LEASE:
     case PROBE_LEASE_READ:
     case PROBE_WRITE:
@@ -133,6 +147,8 @@ void steps_judge(struct invariants *invariants, const struct probe *probe) {
         raft_steps_judge(steps, probe);
     } else if (steps->phase1_quorum != 0 || probe->kind == PROBE_QUORUMS) {
         paxos_steps_judge(steps, probe);
+    } else {
+        ring_steps_judge(steps, probe);
     }
 }
 

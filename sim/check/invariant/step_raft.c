@@ -59,6 +59,12 @@ static void note_write(struct steps *steps, const struct probe *probe) {
     }
 }
 
+/* From now on, a change of voters can end only when other nodes have the entries up to this index. */
+static void await_entries(struct steps *steps, const struct probe *probe, uint64_t index) {
+    steps->change_index = index;
+    steps->change_moved_at = probe->at;
+}
+
 /* ---- Terms and elections ---- */
 
 static void update_term(struct steps *steps, const struct probe *probe) {
@@ -72,6 +78,15 @@ static void update_term(struct steps *steps, const struct probe *probe) {
         node->vote = NODE_NONE;
         node->is_candidate = false;
         node->followed = 0;
+    }
+}
+
+static void judge_heard_term(struct steps *steps, const struct probe *probe) {
+    const struct step_node *node = step_node_of(steps, probe->node);
+    if (probe->b > node->term && step_is_member(steps, probe->a) &&
+        step_break(steps, RULE_HEARD_TERM, probe, "ignores term %" PRIu64 " in a reply of %s", probe->b,
+                   name_of(steps, (node_id)probe->a))) {
+        step_fact(steps, "It stays in term %" PRIu64, node->term);
     }
 }
 
@@ -203,7 +218,7 @@ static void judge_counted_vote(struct steps *steps, const struct probe *probe) {
 }
 
 static void judge_new_leader_step(struct steps *steps, const struct probe *probe) {
-    const struct step_node *node = step_node_of(steps, probe->node);
+    struct step_node *node = step_node_of(steps, probe->node);
     struct campaign *campaign = campaign_of(steps, probe->b, probe->node);
     step_count(steps, STEP_CHECK_RAFT);
     if (!step_is_majority(node, campaign->durable)) {
@@ -222,6 +237,8 @@ static void judge_new_leader_step(struct steps *steps, const struct probe *probe
         step_fact(steps, campaign->has_stood ? "It has stood in that term, but has stepped down or restarted since"
                                              : "It has not stood for election in that term");
     }
+    node->is_catching_up = false;
+    await_entries(steps, probe, end_of_log(steps, probe->node).index + 1);
     campaign->has_won = true;
     campaign->since = probe->at;
     campaign->end = campaign->inherited = end_of_log(steps, probe->node);
@@ -452,15 +469,55 @@ static void judge_voters(struct steps *steps, const struct probe *probe) {
     const bool is_change = probe->a != node->voters || probe->b != node->outgoing;
     if (is_change && steps->is_raft && node->voters != 0 && mirror_of(steps->invariants, probe->node)->leads) {
         judge_change(steps, probe);
+        step_count(steps, STEP_CHECK_CHANGE);
     }
+    if (probe->c != node->voters_index && mirror_of(steps->invariants, probe->node)->leads) {
+        await_entries(steps, probe, probe->c);
+    }
+    voter_steps_note(steps, probe);
     steps->is_raft = true;
     node->voters = probe->a;
     node->outgoing = probe->b;
     node->voters_index = probe->c;
 }
 
+static void note_catching_up(struct steps *steps, const struct probe *probe) {
+    step_node_of(steps, probe->node)->is_catching_up = probe->a != 0;
+    if (probe->a != 0) {
+        step_count(steps, STEP_CHECK_CHANGE);
+        await_entries(steps, probe, probe->b);
+    }
+}
+
+/* One handler may change the log and the voters in any order, so they are compared at the node's next later step. */
+static void watch_voters(struct steps *steps, const struct probe *probe) {
+    struct step_node *node = step_node_of(steps, probe->node);
+    const enum probe_kind kind = probe->kind;
+    if (kind == PROBE_SNAPSHOT && probe->a <= node->commit_index) {
+        return; /* its own snapshot */
+    }
+    if (kind == PROBE_VOTERS || kind == PROBE_TRUNCATE || kind == PROBE_SNAPSHOT) {
+        node->are_voters_unjudged = true;
+        node->voters_touched_at = probe->at;
+    } else if (node->are_voters_unjudged && node->has_role && probe->at > node->voters_touched_at &&
+               (kind == PROBE_COMMIT || kind == PROBE_COUNT_VOTE)) {
+        node->are_voters_unjudged = false;
+        voter_steps_judge(steps, probe);
+    }
+    if (kind == PROBE_SNAPSHOT || (kind == PROBE_APPEND && probe->a <= steps->change_index)) {
+        steps->change_moved_at = probe->at;
+    }
+}
+
 void raft_steps_judge(struct steps *steps, const struct probe *probe) {
+    watch_voters(steps, probe);
     switch (probe->kind) {
+    case PROBE_HEARD_TERM:
+        judge_heard_term(steps, probe);
+        break;
+    case PROBE_CATCH_UP:
+        note_catching_up(steps, probe);
+        break;
     case PROBE_APPEND:
         judge_append(steps, probe);
         break;

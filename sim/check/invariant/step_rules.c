@@ -1,6 +1,6 @@
 /* The names and words of the rules about steps. A name begins with the action of raft.tla
  * (github.com/ongardie/raft.tla) or Paxos.tla (github.com/tlaplus/Examples) that has the guard. Neither has changes of
- * voters or leases. */
+ * voters, leases, rings or replies to clients. */
 #include "sim/check/invariant/step_state.h"
 
 #define RAFT(name, source, words)                                                                                      \
@@ -9,10 +9,13 @@
     { name, STEP_CHECK_PAXOS, source, words }
 #define LEASE(name, words)                                                                                             \
     { name, STEP_CHECK_LEASE, "Ongaro's dissertation 6.4.1", words }
+#define RING(name, words)                                                                                              \
+    { name, STEP_CHECK_RING, "consistent range movement, as in Cassandra", words }
 #define SIMPLE "Paxos Made Simple "
 
 const struct step_rule step_rules[RULE_COUNT + 1] = {
     [RULE_TERM] = RAFT("UpdateTerm", "Raft 5.1", "a node's term never goes back"),
+    [RULE_HEARD_TERM] = RAFT("UpdateTerm.reply", "Raft 5.1", "a node adopts a later term that a reply tells it of"),
     [RULE_ONE_VOTE] = RAFT("HandleRequestVoteRequest.votedFor", "Raft 5.2", "a node votes for one candidate in a term"),
     [RULE_CANDIDATE] =
         RAFT("HandleRequestVoteRequest.term", "Raft 5.1", "a node votes only for a candidate of its current term"),
@@ -41,6 +44,9 @@ const struct step_rule step_rules[RULE_COUNT + 1] = {
              "a leader adds or removes a single voter only after it has committed an entry of its own term"),
     [RULE_CHANGE_OVERLAP] = RAFT("Reconfigure.overlap", "Ongaro's dissertation 4.1 and 4.3",
                                  "a leader changes one voter at a time, or passes through joint consensus"),
+    [RULE_VOTERS_SOURCE] =
+        RAFT("Reconfigure.source", "Raft 6 and 7", "a node's voters come from its log or its snapshot"),
+    [RULE_RAFT_ANSWER] = RAFT("ClientRequest.reply", "Raft 5.3", "a client gets the result of its own command"),
     [RULE_PROMISE] = PAXOS("Phase1b", SIMPLE "2.2", "an acceptor's promise never goes back"),
     [RULE_COUNTED_PROMISE] = PAXOS("Phase2a.promise", SIMPLE "2.5", "a proposer counts only durable promises"),
     [RULE_PROMISED_BALLOT] =
@@ -58,6 +64,7 @@ const struct step_rule step_rules[RULE_COUNT + 1] = {
         PAXOS("ChosenAt", SIMPLE "2.3", "a value is decided only when a quorum has durably accepted it in one ballot"),
     [RULE_QUORUMS_OVERLAP] = PAXOS("QuorumAssumption", "Flexible Paxos",
                                    "every quorum of phase 1 shares a node with every quorum of phase 2"),
+    [RULE_PAXOS_ANSWER] = PAXOS("Reply", SIMPLE "3", "a client gets the result of its own command"),
     [RULE_READ_LEADER] =
         LEASE("LeaseRead.leader", "no node serves a read under a leader's lease once another leader is elected"),
     [RULE_READ_LEASE] =
@@ -73,6 +80,11 @@ const struct step_rule step_rules[RULE_COUNT + 1] = {
         LEASE("HandOver.grants", "a leader hands over only when all its read leases are given back, or have ended"),
     [RULE_HAND_OVER_LEASE] =
         LEASE("HandOver.lease", "a leader that has handed over neither reads nor grants under its lease of that term"),
+    [RULE_RING_STEP] =
+        RING("Ring.step", "a step of a change begins only when all old and new nodes have taken the last one"),
+    [RULE_RING_KEPT] = RING("Ring.durable", "a node keeps a version of the ring that others rely on, even in a crash"),
+    [RULE_RING_KEYS] = RING("Ring.keys", "a new replica holds all that it has taken over"),
+    [RULE_RING_LEVEL] = RING("Ring.level", "an operation goes on when its level is met in both rings"),
 };
 
 const char *const step_dangers[RULE_COUNT] = {
@@ -115,4 +127,13 @@ const char *const step_dangers[RULE_COUNT] = {
     [RULE_HAND_OVER_GRANTS] = "The next leader's writes do not wait for that holder, so its reads can be stale",
     [RULE_HAND_OVER_LEASE] =
         "Its successor can be elected at any moment, and commit writes that reads under this lease miss",
+    [RULE_HEARD_TERM] = "The others keep refusing its requests, so a connected majority can stay without a leader",
+    [RULE_VOTERS_SOURCE] =
+        "Its majorities need not overlap with those of the others, so it can lead or commit without them",
+    [RULE_RAFT_ANSWER] = "A write is confirmed that never takes effect, or a read returns a wrong value",
+    [RULE_PAXOS_ANSWER] = "A write is confirmed that never takes effect, or a read returns a wrong value",
+    [RULE_RING_STEP] = "One node can write only to the old replicas while another reads from the new ones",
+    [RULE_RING_KEPT] = "It can write only to the old replicas while others read from the new ones",
+    [RULE_RING_KEYS] = "An acknowledged write has one copy less, so a read can miss it",
+    [RULE_RING_LEVEL] = "A fault that the level should tolerate can stop clients for as long as the change lasts",
 };

@@ -8,6 +8,7 @@
 
 enum rule {
     RULE_TERM,
+    RULE_HEARD_TERM,
     RULE_ONE_VOTE,
     RULE_CANDIDATE,
     RULE_NEWER_LOG,
@@ -23,6 +24,8 @@ enum rule {
     RULE_ONE_CHANGE,
     RULE_CHANGE_TERM,
     RULE_CHANGE_OVERLAP,
+    RULE_VOTERS_SOURCE,
+    RULE_RAFT_ANSWER,
     RULE_PROMISE,
     RULE_COUNTED_PROMISE,
     RULE_PROMISED_BALLOT,
@@ -33,6 +36,7 @@ enum rule {
     RULE_ACCEPTED_VALUE,
     RULE_CHOSEN,
     RULE_QUORUMS_OVERLAP,
+    RULE_PAXOS_ANSWER,
     RULE_READ_LEADER,
     RULE_READ_LEASE,
     RULE_READ_WRITES,
@@ -41,6 +45,10 @@ enum rule {
     RULE_GRANT_LEADER,
     RULE_HAND_OVER_GRANTS,
     RULE_HAND_OVER_LEASE,
+    RULE_RING_STEP,
+    RULE_RING_KEPT,
+    RULE_RING_KEYS,
+    RULE_RING_LEVEL,
     RULE_COUNT
 };
 
@@ -55,6 +63,12 @@ struct unsynced {
 
 struct log_end {
     uint64_t term, index;
+};
+
+/* Voters that some node has published. */
+struct step_config {
+    struct log_end entry; /* zero for those that a node starts with */
+    uint64_t voters, outgoing;
 };
 
 /* One node's bid for one term. */
@@ -105,6 +119,14 @@ struct step_node {
     uint32_t length_at_crash; /* of its log; the mirror keeps these entries until the node appends again */
     struct log_end durable;   /* the newest entry that has ever been durable here */
     uint64_t voters, outgoing, voters_index;
+    bool are_voters_unjudged; /* they have changed, or entries have gone, at `voters_touched_at` */
+    sim_time voters_touched_at;
+    bool is_catching_up; /* as leader, it waits for new voters */
+
+    struct probe ring, level; /* its newest PROBE_RING and PROBE_LEVEL */
+    uint64_t counted_ring;    /* the highest version that others rely on it to have */
+    uint64_t *owed_keys;      /* those that it takes over in this change */
+    uint32_t owed_count, owed_capacity;
 
     struct held_promise promise; /* if promises hold for all slots */
 
@@ -142,6 +164,13 @@ struct steps {
     struct campaign *campaigns;
     uint32_t campaign_count, campaign_capacity;
     struct truncation truncation;
+    struct step_config *configs;
+    uint32_t config_count, config_capacity;
+
+    uint64_t change_index;    /* the newest change of voters waits for the entries up to this one */
+    sim_time change_moved_at; /* the last sign of work on a change of members */
+    uint64_t located;         /* the nodes that have published their regions */
+    struct fact_table owed; /* (key, new replica): the version and its old replica, or NODE_NONE once it has arrived */
 
     uint32_t phase1_quorum, phase2_quorum; /* 0: the system is no Paxos */
     bool has_slot_promises;
@@ -195,6 +224,11 @@ void steps_crashed(struct steps *steps, node_id node); /* before the node's mirr
 void raft_steps_judge(struct steps *steps, const struct probe *probe);
 void raft_steps_synced(struct steps *steps, node_id node, const struct unsynced *fact);
 void raft_steps_end_truncation(struct steps *steps);
+
+void voter_steps_note(struct steps *steps, const struct probe *probe);  /* a PROBE_VOTERS */
+void voter_steps_judge(struct steps *steps, const struct probe *probe); /* any step that the node takes with them */
+
+void ring_steps_judge(struct steps *steps, const struct probe *probe);
 
 void paxos_steps_judge(struct steps *steps, const struct probe *probe);
 /* `is_sure` is false after a crash during the write. */

@@ -58,3 +58,31 @@ struct undecided_entry steps_first_undecided(const struct invariants *invariants
     }
     return entry;
 }
+
+static const char *state_of_change(const struct steps *steps, const struct step_node *leader) {
+    if (leader->is_catching_up) {
+        return "still waits for new voters to catch up";
+    }
+    if (leader->voters_index > steps->invariants->committed_count) {
+        return "has not committed the new voters";
+    }
+    return leader->outgoing != 0 ? "is still in joint consensus" : NULL;
+}
+
+/* In Raft, only the leader counts: a node that was removed may never hear how the change has ended. */
+struct open_change steps_open_change(const struct invariants *invariants) {
+    const struct steps *steps = invariants->steps;
+    struct open_change change = {0};
+    uint64_t term = 0;
+    for (uint32_t i = 0; steps != NULL && i < steps->node_count; i++) {
+        const struct step_node *node = &steps->nodes[i];
+        if (node->ring.c != PROBED_RING_STEADY) {
+            return (struct open_change){"still has two rings", invariants->first + i, steps->change_moved_at};
+        }
+        if (invariants->mirrors[i].leads && node->term > term) {
+            term = node->term;
+            change = (struct open_change){state_of_change(steps, node), invariants->first + i, steps->change_moved_at};
+        }
+    }
+    return change;
+}

@@ -18,11 +18,18 @@ struct last_message {
     sim_time at;
 };
 
+struct open_change {
+    const char *state; /* follows the node's name: "is still in joint consensus". NULL: no change is open */
+    node_id node;
+    sim_time moved_at; /* the last sign of work on it */
+};
+
 /* Call it when a message reaches a node of the system. It does nothing unless the rules about steps are on. */
 void steps_note_message(struct invariants *invariants, node_id from, node_id to, struct last_message message);
 
 /* These may be called after invariants_finish. They find nothing unless the rules about steps are on. */
 struct undecided_entry steps_first_undecided(const struct invariants *invariants);
+struct open_change steps_open_change(const struct invariants *invariants);
 uint64_t steps_last_index(const struct invariants *invariants, node_id node);
 struct last_message steps_last_message(const struct invariants *invariants, node_id from, node_id to);
 

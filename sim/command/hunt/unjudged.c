@@ -59,6 +59,8 @@ static const struct {
     {"raft-steps", "PROBE_VOTERS at boot, before the probes of its steps"},
     {"paxos-steps", "PROBE_QUORUMS at boot, before the probes of its steps"},
     {"lease-reads", "PROBE_LEASE_READ"},
+    {"ring-steps", "PROBE_RING at each step of a change"},
+    {"changes-end", "PROBE_VOTERS or PROBE_RING at each step of a change"},
 };
 enum { NEED_COUNT = sizeof needs / sizeof needs[0] };
 

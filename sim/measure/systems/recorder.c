@@ -4,7 +4,7 @@
 
 #include <assert.h>
 
-static_assert(PROBE_KIND_COUNT <= 32, "a set of probes, such as ignored_probes, has 32 bits");
+static_assert(PROBE_VOTERS <= 32, "ignored_probes has a bit for each kind that is not about steps");
 
 /* ---- Leadership ---- */
 

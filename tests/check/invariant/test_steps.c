@@ -403,6 +403,148 @@ START_TEST(two_voters_leave_only_by_joint_consensus) {
 }
 END_TEST
 
+START_TEST(a_reply_passes_its_term_on) {
+    follows(2, 2);
+    probe(2, PROBE_HEARD_TERM, id(3), 2, 0);
+    expect(NULL);
+    probe(2, PROBE_HEARD_TERM, id(3), 3, 0);
+    expect("UpdateTerm.reply");
+}
+END_TEST
+
+START_TEST(a_client_gets_the_result_of_its_own_entry) {
+    probe(1, PROBE_ANSWER, 1, 0, 101);
+    expect(NULL);
+    probe(1, PROBE_ANSWER, 1, 0, 102);
+    expect("ClientRequest.reply");
+}
+END_TEST
+
+/* The leader removes node 3 at index 2. */
+static void removes_a_voter(void) {
+    commits(1, 1, 1);
+    appends(1, 2, 1);
+    probe(1, PROBE_VOTERS, 3, 0, 2);
+}
+
+/* The loop: the node goes back to the old voters, or does not. */
+START_TEST(voters_go_with_their_entry) {
+    removes_a_voter();
+    wins(2, 3, 2);
+    appends(2, 2, 2);
+    follows(1, 2);
+    probe(1, PROBE_TRUNCATE, 2, 0, 0);
+    appends(1, 2, 2);
+    commits(1, 1, 2);
+    if (_i == 0) {
+        probe(1, PROBE_VOTERS, ALL, 0, 0);
+    }
+    expect(NULL);
+    commits(1, 1, 2);
+    expect(_i == 0 ? NULL : "Reconfigure.source");
+}
+END_TEST
+
+/* The loop: the node takes the snapshot's voters, or does not. */
+START_TEST(a_snapshot_brings_its_voters) {
+    removes_a_voter();
+    appends(2, 2, 1);
+    commits(1, 2, 1);
+    probe(3, PROBE_SNAPSHOT, 2, 0, 0);
+    if (_i == 0) {
+        probe(3, PROBE_VOTERS, 3, 0, 2);
+    }
+    expect(NULL);
+    commits(3, 2, 1);
+    expect(_i == 0 ? NULL : "Reconfigure.source");
+}
+END_TEST
+
+START_TEST(a_change_is_open_until_the_new_voters_alone_are_committed) {
+    commits(1, 1, 1);
+    probe(1, PROBE_CATCH_UP, 1, 1, 0);
+    ck_assert_str_eq(steps_open_change(invariants).state, "still waits for new voters to catch up");
+    probe(1, PROBE_CATCH_UP, 0, 0, 0);
+    ck_assert_ptr_null(steps_open_change(invariants).state);
+    appends(1, 2, 1);
+    probe(1, PROBE_VOTERS, 3, ALL, 2);
+    const sim_time copied_at = now += SIM_SECOND;
+    appends(2, 2, 1);
+    commits(1, 2, 1);
+    now += SIM_SECOND;
+    appends(1, 3, 1); /* a client's entry is no work on the change */
+    appends(2, 3, 1);
+    ck_assert_str_eq(steps_open_change(invariants).state, "is still in joint consensus");
+    ck_assert_int_eq(steps_open_change(invariants).moved_at, copied_at);
+    appends(1, 4, 1);
+    probe(1, PROBE_VOTERS, 3, 0, 4);
+    ck_assert_str_eq(steps_open_change(invariants).state, "has not committed the new voters");
+    appends(2, 4, 1);
+    commits(1, 4, 1);
+    ck_assert_ptr_null(steps_open_change(invariants).state);
+    expect(NULL);
+}
+END_TEST
+
+/* ---- Rings ---- */
+
+/* All nodes have begun a change. Node 3 has a region of its own. */
+static void begin_ring(void) {
+    begin(NULL, PROBE_RING, 0, 3);
+    for (uint32_t node = 1; node <= NODES; node++) {
+        probe(node, PROBE_LEVEL, PROBED_ALL_REGIONS, 0, node == 3);
+        probe(node, PROBE_RING, 1, ALL, PROBED_RING_CHANGING);
+    }
+}
+
+START_TEST(nodes_are_at_most_one_step_apart) {
+    probe(1, PROBE_RING, 2, ALL, PROBED_RING_CHANGING);
+    probe(2, PROBE_RING, 2, ALL, PROBED_RING_CHANGING);
+    expect(NULL);
+    probe(1, PROBE_RING, 3, ALL, PROBED_RING_SWITCHED);
+    expect("Ring.step");
+}
+END_TEST
+
+START_TEST(a_node_forgets_only_a_step_that_nobody_relies_on) {
+    probe(1, PROBE_RING, 2, ALL, PROBED_RING_CHANGING);
+    probe(1, PROBE_RING, 1, ALL, PROBED_RING_CHANGING);
+    expect(NULL);
+    probe(2, PROBE_RING, 0, 3, PROBED_RING_STEADY);
+    expect("Ring.durable");
+}
+END_TEST
+
+START_TEST(a_new_replica_holds_what_the_old_one_had) {
+    static const struct {
+        uint32_t node, version;
+        bool is_purged, is_legal;
+    } held[] = {
+        {3, 5, false, true}, {3, 6, false, true}, {1, 0, true, true}, {3, 4, false, false}, {2, 5, false, false}};
+    probe(1, PROBE_GIVE, 7, 5, id(3));
+    probe(held[_i].node, PROBE_HOLD, 7, held[_i].version, held[_i].is_purged);
+    probe(3, PROBE_RING, 2, ALL, PROBED_RING_SWITCHED);
+    expect(held[_i].is_legal ? NULL : "Ring.keys");
+}
+END_TEST
+
+/* The key moves from nodes 1 and 2 to nodes 1 and 3. */
+START_TEST(an_operation_waits_only_for_its_level_in_both_rings) {
+    static const struct {
+        enum probed_scope scope;
+        uint64_t count, too_few, enough;
+    } levels[] = {{PROBED_ALL_REGIONS, 1, 2, 1},
+                  {PROBED_ALL_REGIONS, 0, 3, ALL},
+                  {PROBED_OWN_REGION, 0, 5, 3},
+                  {PROBED_EACH_REGION, 0, 3, ALL}};
+    probe(1, PROBE_LEVEL, levels[_i].scope, levels[_i].count, 0);
+    probe(1, PROBE_WAIT, 3, 5, levels[_i].too_few);
+    expect(NULL);
+    probe(1, PROBE_WAIT, 3, 5, levels[_i].enough);
+    expect("Ring.level");
+}
+END_TEST
+
 /* ---- Leases ---- */
 
 START_TEST(a_lease_ends_when_a_majority_is_free) {
@@ -658,6 +800,25 @@ START_TEST(a_system_that_has_not_opted_in_is_not_judged) {
 }
 END_TEST
 
+START_TEST(a_client_gets_the_result_of_its_own_slot) {
+    appends(1, 1, 0);
+    probe(1, PROBE_ANSWER, 1, 0, 1);
+    expect(NULL);
+    probe(1, PROBE_ANSWER, 1, 0, 2);
+    expect("Reply");
+}
+END_TEST
+
+static TCase *make_ring_case(void) {
+    TCase *ring = tcase_create("ring");
+    tcase_add_checked_fixture(ring, begin_ring, end);
+    tcase_add_test(ring, nodes_are_at_most_one_step_apart);
+    tcase_add_test(ring, a_node_forgets_only_a_step_that_nobody_relies_on);
+    tcase_add_loop_test(ring, a_new_replica_holds_what_the_old_one_had, 0, 5);
+    tcase_add_loop_test(ring, an_operation_waits_only_for_its_level_in_both_rings, 0, 4);
+    return ring;
+}
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("steps");
     TCase *raft = tcase_create("raft"), *paxos = tcase_create("paxos");
@@ -697,6 +858,12 @@ static Suite *make_suite(void) {
     tcase_add_test(raft, a_lease_ends_when_a_majority_is_free);
     tcase_add_test(raft, a_lease_ends_with_a_transfer);
     tcase_add_test(raft, a_follower_with_a_lease_has_each_write_of_the_key);
+    tcase_add_test(raft, a_reply_passes_its_term_on);
+    tcase_add_test(raft, a_client_gets_the_result_of_its_own_entry);
+    tcase_add_loop_test(raft, voters_go_with_their_entry, 0, 2);
+    tcase_add_loop_test(raft, a_snapshot_brings_its_voters, 0, 2);
+    tcase_add_test(raft, a_change_is_open_until_the_new_voters_alone_are_committed);
+    tcase_add_test(paxos, a_client_gets_the_result_of_its_own_slot);
     tcase_add_test(paxos, a_promise_does_not_go_back);
     tcase_add_test(paxos, a_promise_counts_once_it_is_durable);
     tcase_add_test(paxos, a_proposal_follows_a_quorum_of_promises);
@@ -716,5 +883,6 @@ static Suite *make_suite(void) {
     tcase_add_test(paxos, a_system_that_has_not_opted_in_is_not_judged);
     suite_add_tcase(suite, raft);
     suite_add_tcase(suite, paxos);
+    suite_add_tcase(suite, make_ring_case());
     return suite;
 }
