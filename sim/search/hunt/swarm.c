@@ -171,7 +171,7 @@ static void draw_times(struct swarm *swarm) {
     struct draw ends = swarm_topic(swarm, "ends");
     swarm->loses_node = may_need(swarm->options->model, CHECK_NEEDS_LOSS) && swarm_chance(&ends, 0.3);
     swarm->end += swarm->loses_node ? DETECTION_BOUND : 0;
-    swarm->is_small = swarm_chance(&ends, 0.2);
+    swarm->is_small = swarm_chance(&ends, swarm_combines(swarm) && !swarm_tests_lasting_cut(swarm) ? 0.5 : 0.2);
     /* Consumers stop with the clients, and the messages that wait for them may expire. */
     bool has_consumers = (swarm->options->model->operations & 1u << OP_RECEIVE) != 0;
     swarm->stops_clients_early =
@@ -210,6 +210,7 @@ static void make_from_model(struct swarm *swarm) {
     swarm_draw_network(swarm);
     swarm_draw_workload(swarm);
     swarm_draw_homes(swarm);
+    swarm_draw_surroundings(swarm);
 }
 
 /* Reads the scenario as drawn so far, with the parameters of the user and of the boundary. Only the last attempt gets
@@ -356,9 +357,12 @@ struct scenario *swarm_complete(struct swarm *swarm, struct text *errors) {
     return scenario;
 }
 
+bool swarm_has_goals(const struct swarm_options *options) {
+    return options->goals != NULL && strcmp(options->goals, "[]") != 0;
+}
+
 bool swarm_is_plain(const struct swarm_options *options) {
-    return options->model != NULL && options->boundary == NULL &&
-           (options->goals == NULL || strcmp(options->goals, "[]") == 0);
+    return options->model != NULL && options->boundary == NULL && !swarm_has_goals(options);
 }
 
 struct scenario *swarm_draw(const struct swarm_options *options, uint64_t seed, struct text *errors) {

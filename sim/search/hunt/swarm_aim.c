@@ -28,19 +28,6 @@ static enum fault_kind draw_kind(struct sequence *sequence, enum harm harm) {
     }
 }
 
-static void add_any(struct sequence *sequence, enum fault_kind kind, const char *node, sim_time after,
-                    sim_time length) {
-    struct swarm_plan plan = {.swarm = sequence->swarm,
-                              .draw = sequence->draw,
-                              .kind = kind,
-                              .weight = SWARM_LIGHT,
-                              .aim = node,
-                              .fault =
-                                  sequence_add(sequence, after, fault_kinds[kind].span == FAULT_INSTANT ? 0 : length)};
-    swarm_draw_what(&plan);
-    sequence->draw = plan.draw;
-}
-
 /* Returns how long the harm lasts. `stays` is that time, or 0 to draw one. */
 static sim_time add_harm(struct sequence *sequence, sim_time after, sim_time stays) {
     static const enum harm harms[] = {RESTARTS,   RESTARTS,   RESTARTS, STAYS_DOWN, SLEEPS,   IS_CUT_OFF,
@@ -62,7 +49,7 @@ static sim_time add_harm(struct sequence *sequence, sim_time after, sim_time sta
     } else if (harm == IS_LATE) {
         sequence_delay(sequence, node, others, after, length, sequence_time(sequence, 0.5, 3));
     } else if (harm == ANY_OTHER) {
-        add_any(sequence, kind, node, after, length);
+        sequence_add_any(sequence, kind, node, after, length);
     } else {
         sequence_strike(sequence, kind, node, after, length);
     }

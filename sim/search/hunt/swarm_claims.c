@@ -2,6 +2,7 @@
  * to hold. */
 #include "sim/base/hash.h"
 #include "sim/check/checks.h"
+#include "sim/check/progress/changes.h"
 #include "sim/format/json.h"
 #include "sim/run/claimed.h"
 #include "sim/run/claims.h"
@@ -82,11 +83,19 @@ static uint32_t kinds_on_members(void) {
 
 bool swarm_is_extension(const struct model *model, const struct claim *claim) {
     const struct claim *first = check_claimed_by(model, claim->check);
+    if (first == claim && (swarm_kinds_borne(claim) & ~swarm_kinds_borne(model->claims) & kinds_on_members()) != 0) {
+        return changes_are_needed_by(check_find(claim->check)); /* it has no claim without changes to repeat */
+    }
     return first != claim && (swarm_kinds_borne(claim) & ~swarm_kinds_borne(first) & kinds_on_members()) != 0;
 }
 
 bool swarm_tests_extension(const struct swarm *swarm) {
     return swarm->wanted != NULL && swarm_is_extension(swarm->options->model, swarm->wanted);
+}
+
+bool swarm_tests_lasting_cut(const struct swarm *swarm) {
+    const struct check *wanted = swarm->wanted != NULL ? check_find(swarm->wanted->check) : NULL;
+    return wanted != NULL && wanted->needs == CHECK_NEEDS_LASTING_CUT;
 }
 
 /* `draft` is the scenario without faults: its systems have the parameters that were drawn. */
@@ -222,7 +231,8 @@ static bool may_be_edge(const struct model *model, const struct boundary *bounda
 void swarm_choose_edge(struct swarm *swarm) {
     const struct model *model = swarm->options->model;
     struct draw draw = swarm_topic(swarm, "edge");
-    bool stays = model == NULL || swarm->options->boundary != NULL || !swarm_chance(&draw, 0.25);
+    bool stays =
+        model == NULL || swarm->options->boundary != NULL || swarm_combines(swarm) || !swarm_chance(&draw, 0.25);
     uint64_t count = 0, number = 0;
     for (const struct boundary *each = stays ? NULL : model->boundaries; each != NULL && each->check != NULL; each++) {
         bool is_out = (swarm->no_edges & UINT64_C(1) << number++ % 64) != 0;
@@ -243,12 +253,24 @@ bool swarm_is_at_edge(struct swarm *swarm, const struct scenario *draft) {
     return false;
 }
 
-static void draw_wanted(struct swarm *swarm, struct draw *draw, bool is_extension) {
+static bool is_basic(const struct model *model, const struct claim *claim) {
+    return !swarm_is_extension(model, claim);
+}
+
+/* Few checks are judged under replacements, so those keep their own small share of the seeds. */
+static bool bears_changes(const struct model *model, const struct claim *claim) {
+    (void)model;
+    const uint32_t kinds = swarm_kinds_borne(claim);
+    return (kinds & kinds_on_members()) != 0 && (kinds & 1u << FAULT_REPLACE) == 0;
+}
+
+static void draw_wanted(struct swarm *swarm, struct draw *draw,
+                        bool (*suits)(const struct model *model, const struct claim *claim)) {
     const struct model *model = swarm->options->model;
     uint64_t count = 0;
     for (const struct claim *each = model->claims; each != NULL && each->check != NULL; each++) {
         const struct check *check = check_find(each->check);
-        const bool fits = (check == NULL || !check->is_supporting) && swarm_is_extension(model, each) == is_extension;
+        const bool fits = (check == NULL || !check->is_supporting) && suits(model, each);
         if (fits && draw_below(draw, ++count) == 0) {
             swarm->wanted = each;
         }
@@ -264,10 +286,13 @@ void swarm_choose_claim(struct swarm *swarm) {
     }
     struct draw draw = swarm_topic(swarm, "claim"), rare = swarm_topic(swarm, "extension");
     if (!swarm_chance(&draw, 0.5)) {
-        draw_wanted(swarm, &draw, false);
+        draw_wanted(swarm, &draw, is_basic);
     }
     if (swarm_is_plain(options) && !options->goes_beyond && swarm_chance(&rare, 0.1)) {
-        draw_wanted(swarm, &rare, true);
+        draw_wanted(swarm, &rare, swarm_is_extension);
+    } else if (swarm_combines(swarm) && !swarm_tests_lasting_cut(swarm) && !options->goes_beyond &&
+               swarm_chance(&rare, 0.7)) {
+        draw_wanted(swarm, &rare, bears_changes);
     }
 }
 
@@ -457,6 +482,15 @@ bool swarm_has_to_end(const struct check *check) {
     return check->is_timely || check->needs == CHECK_NEEDS_SILENCE || check->needs == CHECK_NEEDS_CATCHING_UP;
 }
 
+static bool changes_members(const struct swarm *swarm) {
+    for (uint32_t left = kinds_on_members(); left != 0; left &= left - 1) {
+        if (swarm_has_kind(json_get(swarm->root, "faults"), (enum fault_kind)__builtin_ctz(left))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether this seed's run leaves the check something to judge. */
 static bool has_room(const struct swarm *swarm, const struct check *check) {
     if (swarm->has_odd_value && swarm_has_to_end(check)) {
@@ -530,6 +564,9 @@ void swarm_add_expectations(const struct swarm *swarm, const struct scenario *dr
         }
         if (is_demanding(swarm->options, swarm->seed) && !is_violated) {
             is_wanted = is_wanted && own != NULL && !row->is_timely;
+        }
+        if (is_wanted && own == NULL && changes_are_needed_by(row)) {
+            is_wanted = changes_members(swarm);
         }
         if (is_wanted && !check_is_absent(row)) {
             cJSON *wanted = cJSON_CreateObject();

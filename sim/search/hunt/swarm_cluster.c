@@ -253,6 +253,10 @@ static cJSON *draw_parameters(struct swarm *swarm, const struct model *model) {
     bool keeps_promises = !is_hunted || swarm_chance(&promises, swarm->wanted != NULL ? 0.4 : 0.7);
     /* Changing all other parameters voids more claims than changing a few. */
     double share = swarm_chance(&promises, 0.5) ? 1 : 0.3;
+    if (is_hunted && swarm_combines(swarm)) {
+        keeps_promises = false;
+        share = 1;
+    }
     for (const struct parameter *parameter = model->parameters;
          parameter != NULL && parameter->name != NULL && !swarm_keeps_presets(swarm); parameter++) {
         bool is_kept = strcmp(parameter->name, "bug") == 0 ||

@@ -261,7 +261,7 @@ static void draw_changes(struct swarm *swarm, cJSON *faults) {
 
 /* ---- Repairs of lasting damage ---- */
 
-static bool has_kind(const cJSON *faults, enum fault_kind kind) {
+bool swarm_has_kind(const cJSON *faults, enum fault_kind kind) {
     const cJSON *fault;
     bool has_it = false;
     cJSON_ArrayForEach(fault, faults) {
@@ -276,8 +276,8 @@ static void add_repair(const struct swarm *swarm, cJSON *faults) {
     struct draw draw = swarm_topic(swarm, "repair");
     bool needs = false;
     for (uint32_t kind = 0; kind < FAULT_KIND_COUNT; kind++) {
-        needs = needs ||
-                (fault_harms((enum fault_kind)kind, HARM_UNTIL_RESTART) && has_kind(faults, (enum fault_kind)kind));
+        needs = needs || (fault_harms((enum fault_kind)kind, HARM_UNTIL_RESTART) &&
+                          swarm_has_kind(faults, (enum fault_kind)kind));
     }
     if (!needs && !swarm_chance(&draw, 0.3)) {
         return;
@@ -307,14 +307,15 @@ void swarm_draw_faults(struct swarm *swarm) {
     if (swarm_draw_siege(swarm, faults)) {
         return;
     }
-    if (swarm_draw_sequence_with_clients(swarm, faults)) {
+    if (!swarm_combines(swarm) && swarm_draw_sequence_with_clients(swarm, faults)) {
         draw_lasting_loss(swarm, faults);
         return;
     }
     if (swarm_tests_extension(swarm)) {
         draw_changes(swarm, faults);
     }
-    if (swarm->options->boundary == NULL) {
+    swarm_draw_pairs(swarm, faults);
+    if (swarm->options->boundary == NULL && !swarm_combines(swarm)) {
         swarm_draw_sequences(swarm, faults);
     }
     for (uint32_t i = 0; i < fault_hunted_count(); i++) {

@@ -13,7 +13,7 @@ static void set(cJSON *object, const char *key, cJSON *value) {
 }
 
 /* The round trips are like those that the network has anyway, for which the timeouts and the load were drawn. */
-static void draw_regions(const struct swarm *swarm, struct draw *draw, const cJSON *names) {
+void swarm_draw_regions(const struct swarm *swarm, struct draw *draw, const cJSON *names) {
     cJSON *network = cJSON_GetObjectItemCaseSensitive(swarm->root, "network");
     sim_time median = 0;
     json_read_time(json_get(json_get(json_get(network, "latency"), "lognormal"), "median"), &median);
@@ -54,7 +54,7 @@ void swarm_draw_homes(const struct swarm *swarm) {
     const int64_t homes = cJSON_GetArraySize(names);
     const int64_t each = ((int64_t)json_get(uniform, "count")->valuedouble + homes - 1) / homes;
     const int64_t clients = ((int64_t)json_get(workload, "clients")->valuedouble + homes - 1) / homes;
-    draw_regions(swarm, &draw, names);
+    swarm_draw_regions(swarm, &draw, names);
     cJSON *by_region = cJSON_CreateObject(), *keys = cJSON_CreateObject(),
           *params = cJSON_GetObjectItemCaseSensitive(routers, "params");
     for (const cJSON *name = names->child; name != NULL; name = name->next) {

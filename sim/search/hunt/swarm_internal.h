@@ -70,6 +70,7 @@ void swarm_add_seed(const struct swarm *swarm);
 
 /* True if a model is hunted for its claims alone: not at a boundary, and without goals that depend on the load. */
 bool swarm_is_plain(const struct swarm_options *options);
+bool swarm_has_goals(const struct swarm_options *options);
 /* The scenario of a seed that begins with one of the options' starts; NULL for other seeds. */
 struct scenario *swarm_draw_from_start(const struct swarm_options *options, uint64_t seed);
 /* The same for a seed that keeps the hunted scenario's own faults. */
@@ -109,6 +110,8 @@ uint32_t swarm_kinds_borne(const struct claim *claim);
  * these, so only the seeds that test an extension draw them. */
 bool swarm_is_extension(const struct model *model, const struct claim *claim);
 bool swarm_tests_extension(const struct swarm *swarm);
+/* Few seeds can judge faults that never heal, so those that are meant for it get nothing that prevents it. */
+bool swarm_tests_lasting_cut(const struct swarm *swarm);
 
 /* Called once per seed: choose the boundary to approach and the claim to test, if any. */
 void swarm_choose_edge(struct swarm *swarm);
@@ -192,6 +195,15 @@ bool swarm_draw_siege(struct swarm *swarm, cJSON *faults); /* true: the storm ha
 void swarm_draw_lasting_cut(const struct swarm *swarm, const struct scenario *draft);
 void swarm_draw_loss(const struct swarm *swarm); /* loses a node permanently */
 
+/* ---- Seeds that combine (swarm_pairs.c) ---- */
+
+bool swarm_combines(const struct swarm *swarm);
+void swarm_draw_regions(const struct swarm *swarm, struct draw *draw, const cJSON *names);
+void swarm_draw_surroundings(
+    const struct swarm *swarm); /* the machine, existing data and regions; after the workload */
+/* Other seeds of the main models get only a change of members that a fault interrupts, if changes are allowed. */
+void swarm_draw_pairs(struct swarm *swarm, cJSON *faults);
+
 /* ---- One fault that is being drawn ---- */
 
 #define SWARM_FAULTS_BEGIN (200 * SIM_MILLISECOND)
@@ -208,6 +220,7 @@ struct swarm_plan {
 };
 
 bool swarm_is_allowed(const struct swarm *swarm, uint32_t kind);
+bool swarm_has_kind(const cJSON *faults, enum fault_kind kind);
 bool swarm_is_forced(const struct swarm *swarm, uint32_t kind);
 bool swarm_has_leader(const struct swarm *swarm);
 

@@ -90,7 +90,7 @@ struct sequence sequence_begin_with_clients(struct swarm *swarm, const char *nam
         cJSON_Delete(value);
     }
     sequence.unit = choice.chosen;
-    sequence.aims_clients = true;
+    sequence.aims_clients = sequence.is_frequent = true;
     return sequence;
 }
 
@@ -120,6 +120,19 @@ cJSON *sequence_add_kind(struct sequence *sequence, enum fault_kind kind, sim_ti
 void sequence_strike(struct sequence *sequence, enum fault_kind kind, const char *node, sim_time after,
                      sim_time length) {
     cJSON_AddStringToObject(sequence_add(sequence, after, length), fault_kind_name(kind), node);
+}
+
+void sequence_add_any(struct sequence *sequence, enum fault_kind kind, const char *node, sim_time after,
+                      sim_time length) {
+    struct swarm_plan plan = {.swarm = sequence->swarm,
+                              .draw = sequence->draw,
+                              .kind = kind,
+                              .weight = SWARM_LIGHT,
+                              .aim = node,
+                              .fault =
+                                  sequence_add(sequence, after, fault_kinds[kind].span == FAULT_INSTANT ? 0 : length)};
+    swarm_draw_what(&plan);
+    sequence->draw = plan.draw;
 }
 
 enum direction { OUTWARDS, INWARDS, BOTH_WAYS, DIRECTIONS };
@@ -200,7 +213,7 @@ bool sequence_finish(struct sequence *sequence, cJSON *faults) {
     }
     bool waits = sequence->message != NULL;
     sim_time gap = waits ? swarm_time(&sequence->draw, 40 * swarm->scale, 1500 * swarm->scale)
-                         : swarm_draw_gap(swarm, &sequence->draw, sequence->aims_clients ? SWARM_HEAVY : SWARM_LIGHT);
+                         : swarm_draw_gap(swarm, &sequence->draw, sequence->is_frequent ? SWARM_HEAVY : SWARM_LIGHT);
     struct sequence_rhythm rhythm = {.every = (lasts + gap) / SIM_MILLISECOND * SIM_MILLISECOND + SIM_MILLISECOND};
     sim_time room = swarm->faults_end - SWARM_FAULTS_BEGIN - lasts - sequence->trails - (waits ? rhythm.every : 0);
     if (room > 0) {

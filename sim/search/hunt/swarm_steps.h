@@ -21,6 +21,7 @@ struct sequence {
     sim_time trails;     /* how long the messages that it has delayed may be under way after its end */
     sim_time climax;     /* from its start until the moment at which operations are most at risk */
     bool aims_clients;   /* the clients' operations gather around that moment */
+    bool is_frequent;    /* it is repeated after a short gap */
     struct sequence_step steps[SEQUENCE_MOST_STEPS];
     uint32_t count;
 };
@@ -45,6 +46,9 @@ cJSON *sequence_add_kind(struct sequence *sequence, enum fault_kind kind, sim_ti
                          sim_time length); /* the caller adds its arguments */
 void sequence_strike(struct sequence *sequence, enum fault_kind kind, const char *node, sim_time after,
                      sim_time length);
+/* Draws the arguments of the fault, which mostly strikes this node. */
+void sequence_add_any(struct sequence *sequence, enum fault_kind kind, const char *node, sim_time after,
+                      sim_time length);
 /* Cuts, or delays by `by`, the messages between a node and `others`: from the node, to it, or both. */
 void sequence_cut(struct sequence *sequence, const char *node, const char *others, sim_time after, sim_time length);
 void sequence_cut_both_ways(struct sequence *sequence, const char *node, const char *others, sim_time after,

@@ -2,7 +2,8 @@
  * checksums of it; to see what changed, compare the output of two builds.
  *
  * usage: drawn_runs [MODEL]      without a model, it lists them
- *        drawn_runs MODEL N      only the traces and the models of the first N seeds of a hunt */
+ *        drawn_runs MODEL N      only the traces and the models of the first N seeds of a hunt
+ *        drawn_runs MODEL N contents     their scenarios, operations and faults, for results/slips/pairs */
 #include "models/registry.h"
 #include "sim/base/hash.h"
 #include "sim/run/summary.h"
@@ -75,17 +76,53 @@ static void print_model(const struct model *model, uint64_t first) {
     scenario_free(given);
 }
 
-static void print_traces(const struct model *model, uint64_t seeds) {
+static void print_trace(const struct run *run, uint64_t seed) {
+    printf("%" PRIu64 " %016" PRIx64, seed, world_hash(run->world));
+    for (uint32_t i = 0; i < run->scenario->system_count; i++) {
+        printf(" %s", run->scenario->systems[i].model->name);
+    }
+    printf("\n");
+}
+
+/* One line of JSON. A fault is its kind, its start and end in milliseconds, and its nodes as bits. */
+static void print_contents(const struct run *run, uint64_t seed) {
+    printf("{\"seed\": %" PRIu64 ", \"scenario\": ", seed);
+    for (const char *at = run->scenario->resolved; *at != '\0'; at++) {
+        putchar(*at == '\n' ? ' ' : *at);
+    }
+    printf(", \"operations\": [");
+    const struct history *history = load_history(run->load);
+    bool is_listed[OPERATION_COUNT] = {false};
+    for (uint32_t i = 0; i < history->count; i++) {
+        const enum operation_kind kind = (enum operation_kind)history->operations[i].kind;
+        if (!is_listed[kind]) {
+            printf("%s\"%s\"", i > 0 ? ", " : "", operation_name(kind));
+        }
+        is_listed[kind] = true;
+    }
+    printf("], \"faults\": [");
+    for (uint32_t i = 0, listed = 0; i < cluster_occurrence_count(run->cluster); i++) {
+        const struct fault_occurrence *it = cluster_occurrence(run->cluster, i);
+        uint64_t nodes = 0;
+        for (uint32_t target = 0; target < it->target_count; target++) {
+            nodes |= UINT64_C(1) << it->targets[target] % 64;
+        }
+        if (it->nodes + it->messages_stopped + it->messages_changed + it->disk_writes > 0) {
+            printf("%s[\"%s\", %" PRId64 ", %" PRId64 ", %" PRIu64 "]", listed++ > 0 ? ", " : "",
+                   fault_kind_name(run->scenario->faults[it->fault].kind), it->start / SIM_MILLISECOND,
+                   it->end / SIM_MILLISECOND, nodes);
+        }
+    }
+    printf("]}\n");
+}
+
+static void print_runs(const struct model *model, uint64_t seeds, void (*print)(const struct run *run, uint64_t seed)) {
     const struct model_list models = {.models = model_registry, .count = model_registry_count};
     for (uint64_t seed = 1; seed <= seeds; seed++) {
         struct scenario *scenario =
             draw(&(struct swarm_options){.models = &models, .model = model, .starts = swarm_shipped}, seed);
         struct run *run = run_execute(scenario, &(struct run_options){.linear_steps = TRIAL_CHECKER_STEPS});
-        printf("%" PRIu64 " %016" PRIx64, seed, world_hash(run->world));
-        for (uint32_t i = 0; i < scenario->system_count; i++) {
-            printf(" %s", scenario->systems[i].model->name);
-        }
-        printf("\n");
+        print(run, seed);
         run_free(run);
         scenario_free(scenario);
     }
@@ -97,7 +134,7 @@ int main(int count, char **arguments) {
         if (count == 1 && model_lacks(model) == NULL && strcmp(model->name, "program") != 0) {
             printf("%s\n", model->name);
         } else if (count > 2 && strcmp(model->name, arguments[1]) == 0) {
-            print_traces(model, strtoull(arguments[2], NULL, 10));
+            print_runs(model, strtoull(arguments[2], NULL, 10), count > 3 ? print_contents : print_trace);
         } else if (count > 1 && strcmp(model->name, arguments[1]) == 0) {
             print_model(model, hash_text(model->name) % 1000 * 1000 + 1);
         }
