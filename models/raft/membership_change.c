@@ -116,7 +116,7 @@ void rf_go_on_with_change(struct node *node, struct raft *raft) {
 }
 
 void rf_give_up_change(struct node *node, struct raft *raft) {
-    /* Raft 6: joint consensus lasts only while the leader waits for a commit, whoever has begun the change. */
+    /* Raft 6: joint consensus lasts only while the leader waits for a commit, also after an election. */
     assert(raft->members.outgoing == 0 || raft->commit_index < raft->term_start_index ||
            raft->commit_index < rf_newest_config(raft)->index);
     sim_time patience = MOST_SILENT_TIMEOUTS * rf_params(node)->election_timeout[1];

@@ -1,5 +1,5 @@
 /* The rules for a ring of replicas while a node joins or leaves: nodes keep in step, a new replica gets all that the
- * old one had, and an operation needs its level in both rings, but no more. */
+ * old one had, and an operation needs only its level in both rings. */
 #include "sim/check/invariant/step_state.h"
 
 #include <inttypes.h>

@@ -62,7 +62,7 @@ bool changes_judge(const struct check_question *question, struct check_result *r
     char time[VERDICT_TIME_BYTES];
     verdict_violate(result, VIOLATION_STUCK, since + CHANGES_LIMIT);
     verdict_name_node(result, change.node, since);
-    verdict_add(result, "a change of members has stood still since %s, although all nodes are up and connected: %s %s",
+    verdict_add(result, "a change of members has not moved since %s, although all nodes are up and connected: %s %s",
                 verdict_time(time, since), cluster_name(cluster, change.node), change.state);
     stuck_nodes_list(cluster, question->system, invariants, result);
     return true;
