@@ -415,6 +415,7 @@ scripts = [
   'scenario/like',
   'scenario/own_words',
   'models/corrected_products',
+  'models/etcd_members',
   'scenario/versions',
   'command/surroundings',
   'command/interrupted',

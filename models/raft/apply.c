@@ -25,7 +25,8 @@ static struct reply apply(struct node *node, struct raft *raft, const struct rf_
     if (count == 0) {
         rf_on_change(node, raft, entry->key);
     }
-    uint32_t version = raft->role == RF_LEADER ? stored_get(&raft->store, entry->key).version : 0;
+    const bool may_reply = raft->role == RF_LEADER || raft->proposals.waiting.count > 0;
+    uint32_t version = may_reply ? stored_get(&raft->store, entry->key).version : 0;
     return (struct reply){.status = REPLY_OK, .value = result, .version = version};
 }
 
@@ -55,7 +56,8 @@ static struct reply apply_operation(struct node *node, struct raft *raft, const 
 
 void rf_apply_committed(struct node *node, struct raft *raft) {
     uint64_t every = (uint64_t)rf_params(node)->snapshot_every;
-    while (raft->save_syncs == 0 && raft->applied_index < raft->commit_index &&
+    rf_hand_on_entries(node, raft);
+    while (raft->save_syncs == 0 && raft->applied_index < raft->turn.last_to_apply &&
            raft->applied_index < rf_last_index(raft)) {
         uint64_t index = ++raft->applied_index;
         const struct rf_entry *entry = rf_entry_at(raft, index);
@@ -67,6 +69,9 @@ void rf_apply_committed(struct node *node, struct raft *raft) {
             if (raft->role == RF_LEADER) {
                 rf_answer_applied(node, raft, index, reply);
             }
+            if (raft->proposals.waiting.count > 0) {
+                rf_answer_proposals(node, raft, entry, reply);
+            }
         }
         rf_plan_save(node, raft);
         if (every > 0 && index % every == 0) {
@@ -75,4 +80,11 @@ void rf_apply_committed(struct node *node, struct raft *raft) {
     }
     assert(raft->applied_index <= raft->commit_index); /* Raft 5.3: only committed entries are applied */
     rf_go_on_with_reads(node, raft);
+}
+
+void rf_resume_applying(struct node *node, struct raft *raft) {
+    rf_apply_committed(node, raft);
+    if (raft->role == RF_LEADER) {
+        rf_serve_reads(node, raft);
+    }
 }

@@ -1,13 +1,16 @@
 /* The cost of a database under the state machine, with save_every (etcd 3.4, mvcc/backend; bbolt 1.3, tx.go).
  *
- * A commit syncs the changed pages, and then the page that points to them. It holds the lock that applying needs. Only
- * that time is modelled: a node still recovers from its snapshot and its log. */
+ * A commit syncs the changed pages, and then the page that points to them. It holds the locks that applying and
+ * reading need (commit in batch_tx.go). Only that time is modelled: a node still recovers from its snapshot and its
+ * log. */
 #include "models/raft/raft.h"
+
+#include <assert.h>
 
 enum { SYNCS_OF_COMMIT = 2 };
 
-static void write_page(struct node *node, struct raft *raft) {
-    raft->save_ticket = node_page_put(node, 0, &raft->applied_index, sizeof raft->applied_index);
+disk_ticket rf_ask_for_sync(struct node *node, const struct raft *raft) {
+    return node_page_put(node, 0, &raft->applied_index, sizeof raft->applied_index);
 }
 
 /* etcd's timer starts again after each commit, and also runs while there is nothing to commit. */
@@ -21,7 +24,7 @@ void rf_plan_save(struct node *node, const struct raft *raft) {
 void rf_begin_save(struct node *node, struct raft *raft) {
     if (raft->role != RF_HALTED && raft->save_syncs == 0) {
         raft->save_syncs = SYNCS_OF_COMMIT;
-        write_page(node, raft);
+        raft->save_ticket = rf_ask_for_sync(node, raft);
     }
 }
 
@@ -30,12 +33,33 @@ void rf_save_progress(struct node *node, struct raft *raft) {
         return;
     }
     if (--raft->save_syncs > 0) {
-        write_page(node, raft);
+        raft->save_ticket = rf_ask_for_sync(node, raft);
         return;
     }
     raft->saved_at = node_monotonic(node);
-    rf_apply_committed(node, raft);
-    if (raft->role == RF_LEADER) {
-        rf_serve_reads(node, raft);
+    rf_admit_reads(node, raft);
+    rf_resume_applying(node, raft);
+}
+
+void rf_lock_out(struct node *node, struct raft *raft, const struct request *read) {
+    if (raft->locked_out.count >= RF_MOST_WAITING) {
+        node_reply(node, read, (struct reply){.status = REPLY_FAIL});
+    } else {
+        node_wait_ends(node, read, NULL);
+        rf_queue_push(node, &raft->locked_out, (struct rf_waiter){.request = *read});
+    }
+}
+
+void rf_admit_reads(struct node *node, struct raft *raft) {
+    assert(raft->save_syncs == 0 || raft->role == RF_HALTED);
+    const struct rf_waiter *waiter;
+    while ((waiter = rf_queue_front(&raft->locked_out))) {
+        if (raft->role == RF_HALTED) {
+            rf_redirect(node, raft, &waiter->request);
+        } else {
+            node_wait_ends(node, &waiter->request, "a commit of the database");
+            rf_answer_read(node, raft, &waiter->request);
+        }
+        rf_queue_pop(&raft->locked_out);
     }
 }

@@ -1,5 +1,5 @@
 /* Digests for exhaustive exploration of event orders: a hash of everything in a node's state that can affect its
- * future. There is no digest while clients watch keys or read at followers, snapshots are in flight or members
+ * future. There is no digest while clients watch keys or wait at followers, snapshots are in flight or members
  * change, and none with save_every, polls_leader, announce_after, leaders, witnesses, read leases or a bound on
  * staleness. */
 #include "models/raft/raft.h"
@@ -142,10 +142,14 @@ bool rf_digest(const struct node *node, const void *state, const struct message 
     if (rf_params(node)->keeps_early) {
         *hash = probe_hash(*hash, raft->matched_term == raft->ballot.term);
     }
+    if (rf_params(node)->heartbeats_wait) {
+        *hash = probe_hash(*hash, rf_is_in_turn(node, raft));
+    }
     bool leads = raft->role == RF_LEADER, stands = raft->role == RF_CANDIDATE || raft->role == RF_PRE_CANDIDATE;
     *hash = probe_hash(*hash, leads ? digest_leader(node, raft) : stands ? raft->ballot.granted : 0);
     return raft->watches.count == 0 && (leads || raft->reads.count == 0) && raft->snapshot == NULL &&
            raft->change.joining == 0 && !raft->is_transferring && !raft->is_newcomer && !raft->is_asking &&
            rf_params(node)->save_every == 0 && !rf_params(node)->polls_leader && rf_params(node)->announce_after == 0 &&
+           raft->proposals.waiting.count == 0 && raft->loop.reads.count == 0 && !raft->is_dismissed &&
            !has_special_nodes(rf_params(node));
 }

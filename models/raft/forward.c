@@ -10,31 +10,35 @@
 
 static const uint64_t not_known = UINT64_MAX; /* index of a read whose request to the leader is unanswered */
 
-static void send_read_index(struct node *node, struct raft *raft) {
+void rf_send_read_index(struct node *node, struct raft *raft) {
     assert(raft->role == RF_FOLLOWER && raft->leader != NODE_NONE);
     struct rf_read_index body = {.term = raft->ballot.term, .question = raft->question};
     raft->question_sent_at = node_monotonic(node);
-    rf_send(node, raft, raft->leader,
-            (struct outgoing){.type = RF_READ_INDEX,
-                              .encoded_bytes = RF_HEADER_BYTES + RF_NUMBER_BYTES,
-                              .body = &body,
-                              .body_bytes = sizeof body});
+    rf_send_after(node, raft, rf_turn_ticket(node, raft), raft->leader,
+                  (struct outgoing){.type = RF_READ_INDEX,
+                                    .encoded_bytes = RF_HEADER_BYTES + RF_NUMBER_BYTES,
+                                    .body = &body,
+                                    .body_bytes = sizeof body});
 }
 
 /* Request numbers come from the clock, which continues across restarts. So a late reply to a request from before a
  * crash cannot match a new request. */
-static void ask_next(struct node *node, struct raft *raft) {
+void rf_next_question(const struct node *node, struct raft *raft) {
     uint64_t now = (uint64_t)node_monotonic(node);
     raft->question = now > raft->question ? now : raft->question + 1;
+}
+
+static void ask_next(struct node *node, struct raft *raft) {
+    rf_next_question(node, raft);
     raft->is_asking = true;
     for (uint32_t i = 0; i < raft->reads.count; i++) {
         struct rf_waiter *waiter = &raft->reads.waiters[raft->reads.head + i];
         if (waiter->round == 0) {
             waiter->round = raft->question;
-            node_wait_ends(node, &waiter->request, "the reply to an earlier read");
+            node_wait_ends(node, &waiter->request, RF_WAITS_FOR_READ);
         }
     }
-    send_read_index(node, raft);
+    rf_send_read_index(node, raft);
 }
 
 static void serve(struct node *node, struct raft *raft) {
@@ -70,12 +74,13 @@ void rf_go_on_with_reads(struct node *node, struct raft *raft) {
     serve(node, raft);
     bool is_overdue = node_monotonic(node) - raft->question_sent_at >= rf_params(node)->heartbeat;
     if (raft->is_asking && is_overdue && raft->leader != NODE_NONE) {
-        send_read_index(node, raft);
+        rf_send_read_index(node, raft);
     }
 }
 
 void rf_on_read_index_reply(struct node *node, struct raft *raft, const struct message *message) {
     const struct rf_read_index_reply *reply = message->body;
+    rf_take_read_index(node, raft, reply->question, reply->index);
     if (raft->role != RF_FOLLOWER || !raft->is_asking || reply->question != raft->question) {
         return;
     }
@@ -115,6 +120,7 @@ void rf_release_reads(struct node *node, struct raft *raft) {
 
 void rf_on_read_index(struct node *node, struct raft *raft, const struct message *message) {
     const struct rf_read_index *asked = message->body;
+    rf_dismiss(node, raft, message->from);
     if (raft->role == RF_LEADER && rf_has_room(raft) &&
         rf_is_peer(raft, (uint32_t)node_peer_index(node, message->from))) {
         rf_read(node, raft, (struct rf_waiter){.question = asked->question, .asker = message->from});
@@ -124,9 +130,9 @@ void rf_on_read_index(struct node *node, struct raft *raft, const struct message
 void rf_answer_read_index(struct node *node, const struct raft *raft, const struct rf_waiter *waiter) {
     struct rf_read_index_reply reply = {
         .term = raft->ballot.term, .question = waiter->question, .index = waiter->index};
-    rf_send(node, raft, waiter->asker,
-            (struct outgoing){.type = RF_READ_INDEX_REPLY,
-                              .encoded_bytes = RF_HEADER_BYTES + 2 * RF_NUMBER_BYTES,
-                              .body = &reply,
-                              .body_bytes = sizeof reply});
+    rf_send_after(node, raft, rf_turn_ticket(node, raft), waiter->asker,
+                  (struct outgoing){.type = RF_READ_INDEX_REPLY,
+                                    .encoded_bytes = RF_HEADER_BYTES + 2 * RF_NUMBER_BYTES,
+                                    .body = &reply,
+                                    .body_bytes = sizeof reply});
 }

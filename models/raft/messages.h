@@ -18,7 +18,9 @@ enum {
     RF_READ_INDEX_REPLY,
     RF_BID,     /* struct bid, which has no term */
     RF_RENEWAL, /* struct renewal */
-    RF_GRANT    /* struct grant */
+    RF_GRANT,   /* struct grant */
+    RF_PROPOSE, /* struct rf_entry, with the sender's term */
+    RF_DISMISS  /* no body */
 };
 
 /* Sizes on the wire. A message has a header (length, type, sender, receiver, term) and 8 bytes for each further number.

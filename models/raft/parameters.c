@@ -12,7 +12,7 @@ const struct rf_params *rf_params(const struct node *node) {
 
 bool rf_announces_commits(const struct node *node) {
     const struct rf_params *params = rf_params(node);
-    return params->announce_commits || params->follower_reads || params->duties.read_leases != 0;
+    return params->announce_commits || params->forwards || params->follower_reads || params->duties.read_leases != 0;
 }
 
 bool rf_pre_votes(const struct node *node) {
@@ -137,13 +137,14 @@ const struct parameter rf_parameters[] = {
     SPACELIKE_PARAM_FLAG(
         struct rf_params, announce_commits, "false",
         "Whether the leader announces each commit immediately with an empty append message, as etcd "
-        "does, or only with the next entries or heartbeat. `follower_reads` and `read_leases` imply it."),
+        "does, or only with the next entries or heartbeat. `follower_reads`, `forwards` and `read_leases` imply it."),
     SPACELIKE_PARAM_FLAG(struct rf_params, prompt_reads, "false",
                          "With `follower_reads`: whether the leader starts a round of heartbeats for a follower's read "
                          "at once, as etcd does, or first waits for the round of another read."),
-    SPACELIKE_PARAM_DURATION(struct rf_params, save_every, "0s", 0, 3600,
-                             "Time between two commits of the database that holds the applied entries. A commit takes "
-                             "two syncs, during which the node applies nothing; 0s: no database. etcd: 100 ms."),
+    SPACELIKE_PARAM_DURATION(
+        struct rf_params, save_every, "0s", 0, 3600,
+        "Time between two commits of the database that holds the applied entries. A commit takes "
+        "two syncs, during which the node neither applies nor reads; 0s: no database. etcd: 100 ms."),
     SPACELIKE_PARAM_FLAG(struct rf_params, fast_forward, "false",
                          "Whether a restarted node skips all but two heartbeats of its shortest election timeout, as "
                          "etcd does. It never does with `reads: lease`, because a lease may depend on that time."),
@@ -152,7 +153,7 @@ const struct parameter rf_parameters[] = {
                          "Whether a leader refuses to add a member while a voter is silent, and to remove a voter that "
                          "the majority needs, as etcd does."),
     SPACELIKE_PARAM_FLAG(struct rf_params, heartbeats_wait, "false",
-                         "Whether a leader's heartbeats and later entries wait while it syncs its log, as in etcd. A "
+                         "Whether a node neither sends nor applies while it syncs its log, as in etcd. A leader's "
                          "sync that outlasts `election_timeout` then causes an election."),
     SPACELIKE_PARAM_FLAG(struct rf_params, trims_in_transfer, "false",
                          "With snapshot_every: whether a leader drops entries that the receiver of its snapshot will "
@@ -169,6 +170,15 @@ const struct parameter rf_parameters[] = {
     SPACELIKE_PARAM_FLAG(struct rf_params, keeps_early, "false",
                          "Whether a follower keeps an append that has overtaken another one, and refuses it only after "
                          "a quarter of a heartbeat. Version 2 turns it on where the file states a random latency."),
+    SPACELIKE_PARAM_FLAG(struct rf_params, forwards, "false",
+                         "Whether a member forwards requests to its leader, and holds them while it has none, as in "
+                         "etcd, or redirects its clients. For reads, it needs `follower_reads` or `reads: log`."),
+    SPACELIKE_PARAM_FLAG(struct rf_params, eager_probes, "false",
+                         "Whether a leader that looks for the end of a follower's log sends entries, and again at each "
+                         "reply to a heartbeat, as etcd does. That saves a round trip, but can flood a slow link."),
+    SPACELIKE_PARAM_FLAG(struct rf_params, oldest_succeeds, "false",
+                         "Whether a leader that is asked to stop hands over to the voter that has been up longest, as "
+                         "in etcd, or to the one with the longest log."),
     {.name = NULL},
 };
 

@@ -41,6 +41,9 @@ struct rf_params {
     sim_time announce_after; /* 0: a commit waits for the next entries or heartbeat */
     bool stops_at_once;
     bool keeps_early;
+    bool forwards;
+    bool eager_probes;
+    bool oldest_succeeds;
 };
 
 const struct rf_params *rf_params(const struct node *node);

@@ -41,6 +41,7 @@ void rf_on_pre_vote(struct node *node, struct raft *raft, const struct message *
     if (raft->is_newcomer) {
         return; /* the candidate believes that this is the removed machine of the same name */
     }
+    rf_dismiss(node, raft, message->from);
     bool is_granted = asked->term > raft->ballot.term && !rf_hears_leader(node, raft) && has_all(node, raft, asked);
     /* Dissertation 9.6: a node that could not win the election gets no pre-vote. */
     rf_assert_unless(node, RF_BUG_R16, !is_granted || asked->last_term >= rf_last_term(raft));
@@ -80,6 +81,7 @@ void rf_on_vote(struct node *node, struct raft *raft, const struct message *mess
     if (raft->is_newcomer) {
         return;
     }
+    rf_dismiss(node, raft, message->from);
     /* Dissertation 4.2.3: a node that hears from a leader neither votes for a candidate nor adopts its term, unless the
      * leader itself requested the election (3.10). */
     if (asked->term >= raft->ballot.term && !asked->is_transfer && rf_checks_quorum(node) &&

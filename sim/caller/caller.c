@@ -506,7 +506,7 @@ static void succeed(struct calls *calls, uint32_t slot, const struct reply *repl
     struct call *call = calls->pool[slot];
     struct caller *caller = call->caller;
     caller->token = reply->token > caller->token ? reply->token : caller->token;
-    node_id by = reply->ask > 0 ? reply->ask - 1 : reply->from;
+    node_id by = reply->ask > 0 && route_learns(caller->route.kind) ? reply->ask - 1 : reply->from;
     route_served(&caller->route, calls->arena, routed_key(calls, call), by);
     sim_time took = world_now(calls->world) - call->sent;
     bool is_of_last = reply->call == call_name(calls, slot); /* `sent` is the time of the last request */

@@ -286,6 +286,20 @@ static bool has_database_snapshots(const struct scenario *scenario, const cJSON 
     return false;
 }
 
+static bool has_loop_of_etcd(const struct scenario *scenario, const cJSON *root) {
+    return has_product(root, "etcd", "raft", 1) || has_system(scenario, root, "raft", "params.save_every") ||
+           has_system(scenario, root, "raft", "params.heartbeats_wait");
+}
+
+static bool forgives_follower(const struct scenario *scenario, const cJSON *root) {
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        if (scenario->workloads[i].policy.retries.nearest_again) {
+            return has_system(scenario, root, "zab chain", NULL);
+        }
+    }
+    return false;
+}
+
 /* ---- The table ---- */
 
 const struct correction corrections[] = {
@@ -480,6 +494,18 @@ const struct correction corrections[] = {
      .now = "does not rewrite its database for a snapshot",
      .touches = has_database_snapshots,
      .figures = FIGURES_ALL},
+    {.revision = 7,
+     .name = "etcd-members",
+     .file = "has etcd, `save_every` or `heartbeats_wait`",
+     .now = "[serves requests as etcd does](models/raft.md#as-in-etcd)",
+     .touches = has_loop_of_etcd,
+     .figures = FIGURES_ALL},
+    {.revision = 7,
+     .name = "nearest-follower",
+     .file = "has `zab` or `chain`, and `nearest_again`",
+     .now = "gives the nearest node another chance after each of its replies",
+     .touches = forgives_follower,
+     .figures = FIGURES_OF_FAULTS},
     {.revision = 7,
      .name = "feed-layout",
      .file = "has version 2, and a feed that names no stores",

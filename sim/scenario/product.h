@@ -49,7 +49,7 @@ enum product_condition {
     GAP_DOWN = 8, /* a node crashes, stops or is paused */
     GAP_RESTART = 16,
     GAP_REPLACE = 32,
-    GAP_SLOW_DISK = 64,
+    GAP_CONGESTION = 64,    /* packets are lost, or large values cross regions */
     GAP_SNAPSHOT = 128,     /* a follower is sent one in vain */
     GAP_TRANSACTION = 256,  /* of a workload */
     GAP_REPEAT = 512,       /* a client repeats a request that must not act twice */
@@ -60,7 +60,9 @@ enum product_condition {
     GAP_NO_AVOIDING = 16384,   /* like GAP_DOWN, if a workload keeps asking a node that is down */
     GAP_FOLLOWS_LEADER = 32768, /* like GAP_DOWN and GAP_CUT, if a workload has the route "leader" */
     GAP_RETRY = 65536,          /* like GAP_DOWN and GAP_CUT, if a workload repeats requests */
-    GAP_SERVICE = 131072        /* like GAP_DOWN, if only other systems call it */
+    GAP_SERVICE = 131072,       /* like GAP_DOWN, if only other systems call it */
+    GAP_ONE_WAY = 262144,       /* a link between its nodes is cut in one direction */
+    GAP_BANDWIDTH = 524288      /* like GAP_RESTART and GAP_CUT, if its ports have a limit */
 };
 
 /* Behaviour that the model lacks. A run that meets one of the conditions says so. */

@@ -141,6 +141,9 @@ static const struct product_setting etcd[] = {
     {"CheckQuorum", "true", "\"check_quorum\": true", NULL},
     {"reads", "linearizable", "\"reads\": \"read_index\", \"follower_reads\": true, \"prompt_reads\": true", NULL},
     {"serializable", "false", "\"stale_reads\": \"off\"", "(true: \"any\")"},
+    {"requests at a follower", "forwarded", "\"forwards\": true", NULL},
+    {"probes", "with entries", "\"eager_probes\": true", NULL},
+    {"successor at a shutdown", "the oldest", "\"oldest_succeeds\": true", NULL},
     {"commit index", "sent at once", "\"announce_commits\": true", NULL},
     {"leader's disk", "in parallel", "\"writes_first\": false", NULL},
     {"heartbeats", "after a sync", "\"heartbeats_wait\": true", NULL},
@@ -674,10 +677,15 @@ static const struct product_gap sqs_gaps[] = {
     NO_MORE_GAPS,
 };
 
+#define CONGESTION                                                                                                     \
+    { GAP_CONGESTION, NULL, "TCP's congestion window, so real requests are slower, and more fail" }
+
 static const struct product_gap zookeeper_gaps[] = {
     {GAP_NO_RETRY, NULL, "clients that go on to another server, so fewer requests fail; for that, set \"retries\""},
     {GAP_DOWN | GAP_CUT, NULL,
      "the time that clients need to connect again; clients that keep new requests until then"},
+    {GAP_RESTART, NULL, "the connections for votes, so a real server can take seconds longer to rejoin"},
+    CONGESTION,
     {GAP_UNASKED, NULL,
      "the tree of znodes, and its ACLs; reconfiguration; weighted quorums; limits on requests in flight"},
     NO_MORE_GAPS,
@@ -689,9 +697,9 @@ static const struct product_gap zookeeper_gaps[] = {
 static const struct product_gap etcd_gaps[] = {
     {GAP_FOLLOWS_LEADER, NULL, "its client asks all members in turn, even a silent one (\"route\": \"round-robin\")"},
     DRIVER_RETRY,
-    {GAP_SLOW_DISK, NULL, "a part of the latency on slow disks, whose cause is not known"},
-    {GAP_DOWN | GAP_CUT, NULL,
-     "followers that forward writes, and hold them while there is no leader, so that fewer fail"},
+    CONGESTION,
+    {GAP_ONE_WAY, NULL, "a one-way cut soon stalls TCP both ways, so a real leader can be replaced sooner"},
+    {GAP_BANDWIDTH, NULL, "a part of the flood of entries to a returning member, so more real requests can fail"},
     {GAP_REPEAT, NULL, "a repeated request acts again, but the model recognises it"},
     NO_MORE_GAPS,
 };
@@ -915,6 +923,7 @@ static const struct product_driver prefetching_driver = {.batch = 64};
         [PRODUCT_INNER] = "max_clock_drift_ppm batch snapshot_every snapshot_trailing snapshot_chunk keeps_early",     \
         [PRODUCT_UNKNOWN] =                                                                                            \
             (unknown "membership joining writes_first announce_commits announce_after prompt_reads "                   \
+                     "forwards eager_probes oldest_succeeds "                                                          \
                      "save_every fast_forward strict_reconfig heartbeats_wait trims_in_transfer stops_at_once")        \
     }
 #define HASHICORP_LEFT                                                                                                 \
@@ -922,7 +931,7 @@ static const struct product_driver prefetching_driver = {.batch = 64};
         [PRODUCT_OFF] = "save_every fast_forward strict_reconfig leaders read_leases witnesses",                       \
         [PRODUCT_IDLE] = "prompt_reads staleness_bound", [PRODUCT_YOURS] = "voters learners",                          \
         [PRODUCT_INNER] = "max_clock_drift_ppm snapshot_chunk announce_commits keeps_early",                           \
-        [PRODUCT_UNKNOWN] = "joining"                                                                                  \
+        [PRODUCT_UNKNOWN] = "joining forwards eager_probes oldest_succeeds"                                            \
     }
 #define NO_LEVEL "statement_time deadlock_timeout connections "
 
@@ -1114,9 +1123,8 @@ const struct product product_table[] = {
      .source =
          "etcd 3.6, Configuration options, https://etcd.io/docs/v3.6/op-guide/configuration/; etcd 3.4.23, "
          "etcdserver/raft.go, server.go, v3_server.go and mvcc/backend; client/v3, client.go, retry.go and resolver.go",
-     .measured = "etcd 3.4.23 (results/real). Latencies, outages and failed writes agree, except that writes take "
-                 "longer on slow disks, and that fewer writes "
-                 "fail in a partition, and after a restart of all members.",
+     .measured = "etcd 3.4.23 (results/real). Latencies, outages and failed writes agree, except with heavy loss, "
+                 "large values or little bandwidth, where the model looks better.",
      .not_modelled = etcd_gaps,
      .driver = &etcd_driver},
     {.names = "consul",
@@ -1144,7 +1152,7 @@ const struct product product_table[] = {
               [PRODUCT_YOURS] = "voters learners leaders staleness_bound",
               [PRODUCT_INNER] = "max_clock_drift_ppm batch snapshot_every snapshot_trailing snapshot_chunk keeps_early",
               [PRODUCT_UNKNOWN] = ("joining writes_first announce_commits save_every fast_forward strict_reconfig "
-                                   "heartbeats_wait trims_in_transfer")},
+                                   "heartbeats_wait trims_in_transfer forwards eager_probes oldest_succeeds")},
      .source = "CockroachDB, Replication Layer, Follower Reads, Follow-the-Workload and Survival Goals, "
                "https://www.cockroachlabs.com/docs; pkg/base/config.go",
      .not_modelled = cockroachdb_gaps,

@@ -268,6 +268,8 @@ NEEDS = {
     **each("raft", "read_leases stale_reads staleness_bound", having(reads="lease"), work(route="random")),
     **each("raft", "strict_reconfig", faults(fault(0, 4, "crash", "it/3"), fault(2, 1, "member-remove", "it/2"))),
     **each("raft", "heartbeats_wait", {"system": {"disk": {"sync": "20ms"}}}),
+    **each("raft", "forwards", work(route="random")),
+    **each("raft", "oldest_succeeds", {"faults": [fault(1, 0.2, "stop-process", "leader"), fault(2, 0.2, "stop-process", "leader"), fault(3, 0.2, "stop-process", "leader")]}),
     **each("raft", "stops_at_once", {"faults": [{"at": "1s", "stop-process": "leader"}]}),
     **each("raft", "trims_in_transfer", having(snapshot_every=5, snapshot_trailing=1, snapshot_chunk="1KiB"), work(keys(50), value_size="2KB")),
     **each("raft", "snapshot_chunk", having(snapshot_every=5, snapshot_trailing=1), work(value_size="2KB")),

@@ -24,6 +24,8 @@ static const struct known_type known_types[] = {
     {"raft.bid", "offer to lead", true},
     {"raft.renewal", "lease request", true},
     {"raft.grant", "read lease", true},
+    {"raft.propose", "forwarded write", true},
+    {"raft.dismiss", "notice of removal", false},
     {"paxos.accept", "proposal or heartbeat", true},
     {"paxos.accepted", "acceptance", true},
     {"paxos.fetch", "request for decisions", false},

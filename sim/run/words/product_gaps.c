@@ -39,13 +39,38 @@ static bool cuts(const struct run *run, const struct fault_occurrence *occurrenc
     return is_cut && occurrence->start < run->ended;
 }
 
+static bool cuts_one_way(const struct fault_occurrence *occurrence, const struct system_config *system) {
+    const node_id end = system->first_node + system->nodes;
+    for (node_id a = system->first_node; occurrence->cuts != NULL && a < end; a++) {
+        for (node_id b = a + 1; b < end; b++) {
+            if ((occurrence->cuts[a] >> b & 1) != (occurrence->cuts[b] >> a & 1)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static bool has_large_values(const struct scenario *scenario, uint32_t system) {
+    const uint32_t first_window = 14600; /* bytes; RFC 6928 */
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        if (scenario->workloads[i].target == system && scenario->workloads[i].value_bytes > first_window) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static uint32_t conditions_of_faults(const struct run *run, const struct system_config *system) {
     uint32_t met = 0;
     for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
         const struct fault_occurrence *occurrence = cluster_occurrence(run->cluster, i);
         const enum fault_kind kind = run->scenario->faults[occurrence->fault].kind;
         if (fault_harms(kind, HARM_PARTITION) && cuts(run, occurrence, system)) {
-            met |= GAP_CUT;
+            met |= cuts_one_way(occurrence, system) ? GAP_CUT | GAP_ONE_WAY : GAP_CUT;
+        }
+        if (kind == FAULT_DEGRADE && run->scenario->faults[occurrence->fault].loss > 0) {
+            met |= GAP_CONGESTION;
         }
         if (!hits(occurrence, system)) {
             continue;
@@ -55,9 +80,6 @@ static uint32_t conditions_of_faults(const struct run *run, const struct system_
         }
         if (fault_harms(kind, HARM_DOWN) && occurrence->end < run->ended) {
             met |= GAP_RESTART;
-        }
-        if (kind == FAULT_SLOW_DISK || kind == FAULT_STALL_DISK) {
-            met |= GAP_SLOW_DISK;
         }
         if (kind == FAULT_REPLACE) {
             met |= GAP_REPLACE;
@@ -112,7 +134,7 @@ static uint32_t conditions_of_clients(const struct scenario *scenario, uint32_t 
 }
 
 static uint32_t conditions_met(const struct run *run, uint32_t index) {
-    const sim_time slow_sync = 10 * SIM_MILLISECOND; /* etcd's guide to hardware asks for less */
+    const struct path_config *network = &run->scenario->network.base;
     const struct system_config *system = &run->scenario->systems[index];
     uint32_t met = GAP_ALWAYS | conditions_of_faults(run, system) | conditions_of_operations(run, index);
     if ((met & (GAP_DOWN | GAP_CUT)) == 0) { /* a redirect also counts as an attempt */
@@ -131,8 +153,11 @@ static uint32_t conditions_met(const struct run *run, uint32_t index) {
     if (spans_regions(run, system)) {
         met |= GAP_REGIONS;
     }
-    if (dist_mean(&system->disk_sync) > (double)slow_sync) {
-        met |= GAP_SLOW_DISK;
+    if (network->loss > 0 || ((met & GAP_REGIONS) != 0 && has_large_values(run->scenario, index))) {
+        met |= GAP_CONGESTION;
+    }
+    if ((met & (GAP_RESTART | GAP_CUT)) != 0 && (system->port_bits_per_second > 0 || network->bits_per_second > 0)) {
+        met |= GAP_BANDWIDTH;
     }
     double outdated = 0;
     if (measures_value_of(run->measures, index, "raft.snapshot.outdated.count",
