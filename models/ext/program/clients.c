@@ -392,6 +392,10 @@ void clients_reply(struct program_state *state, uint32_t client, const cJSON *bo
     } else if (open.request.kind != OP_RECEIVE) {
         reply.value = result_of(state, &open, body);
         reply.is_unwritten = open.request.kind == OP_READ && reply.value == 0;
+        const struct program_params *params = node_params(state->node);
+        if (params->takes_operations && open.request.kind == OP_READ && reply.value != 0) {
+            reply.value_bytes = open.request.value_bytes; /* the value passes the server's port */
+        }
     } else if (!receive(state, &open, body, &reply)) {
         return;
     }
