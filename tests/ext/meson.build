@@ -122,6 +122,9 @@ endforeach
 test('ext-programs-real', find_program('programs/real/models_and_servers'), args: spacelike, protocol: 'tap', suite: 'strict')
 test('ext-services-schedules-real', find_program('services/schedules'), args: [spacelike, '5001', '7000'], protocol: 'tap',
   suite: 'full')
+foreach part, size : {'some': 'strict', 'all': 'full', 'etcd': 'full', 'zookeeper': 'full'}
+  test('ext-programs-real-drawn-' + part, find_program('programs/real/drawn'), args: [spacelike, part], protocol: 'tap', suite: size)
+endforeach
 test('ext-programs-real-rows', find_program('programs/real/rows'), args: spacelike, protocol: 'tap', suite: 'quick')
 test('ext-programs-real-servers', find_program('programs/real/models_and_servers'), protocol: 'tap', suite: 'full',
   args: [spacelike, 'etcd/latency', 'redis/restart', 'postgres/repeatable-read', 'nginx/hang', 'haproxy/kill'])
