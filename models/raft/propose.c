@@ -103,6 +103,7 @@ void rf_answer_proposals(struct node *node, struct raft *raft, const struct rf_e
     struct proposal *proposal;
     for (uint64_t number = newest != NULL ? newest->number : 0; (proposal = node_table_find(&all->waiting, number));) {
         number = proposal->earlier;
+        rf_probe_answer(node, raft, raft->applied_index, &proposal->request);
         finish(node, all, proposal, reply);
     }
 }
