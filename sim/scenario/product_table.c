@@ -684,7 +684,7 @@ static const struct product_gap zookeeper_gaps[] = {
     {GAP_NO_RETRY, NULL, "clients that go on to another server, so fewer requests fail; for that, set \"retries\""},
     {GAP_DOWN | GAP_CUT, NULL,
      "the time that clients need to connect again; clients that keep new requests until then"},
-    {GAP_RESTART, NULL, "a server of 3.8.0 can fail to rejoin under writes, and stay away for seconds"},
+    {GAP_RESTART, NULL, "a server of 3.8.0 can fail to rejoin under writes, and stay offline for seconds"},
     CONGESTION,
     {GAP_UNASKED, NULL,
      "the tree of znodes, and its ACLs; reconfiguration; weighted quorums; limits on requests in flight"},
