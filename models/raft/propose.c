@@ -39,8 +39,9 @@ static bool needs_tag(const struct rf_entry *entry) {
     return entry->sequence == 0 || entry->kind == OP_READ;
 }
 
+/* The tag comes first. It is a hash of two small numbers too, and could cancel that of the session and the sequence. */
 static uint64_t name_of(const struct rf_entry *entry) {
-    const uint64_t words[] = {entry->session, entry->sequence, needs_tag(entry) ? entry->settled : 0};
+    const uint64_t words[] = {needs_tag(entry) ? entry->settled : 0, entry->session, entry->sequence};
     return probe_hash_words(0, words, sizeof words / sizeof words[0]);
 }
 
