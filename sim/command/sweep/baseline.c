@@ -441,7 +441,7 @@ static bool compare_enough(const struct arguments *arguments, struct sweeping *s
     bool is_good = compare_figures(arguments, sweeping->store, outcome, error) &&
                    baseline_compare_labels(arguments->kept, sweeping->store, &outcome->labels, error);
     while (is_good && result->wanted > 0 && !result->is_blind && sweeping->result.crashed == 0 &&
-           outcome->scope.lost_count == 0 && !has_worse_metric(result) && sweeping_extend(sweeping, result->wanted)) {
+           !has_worse_metric(result) && sweeping_extend(sweeping, result->wanted)) {
         baseline_free_result(result);
         is_good = compare_figures(arguments, sweeping->store, outcome, error);
     }
@@ -854,6 +854,9 @@ const struct command command_baseline = {
              "  spacelike baseline check scenarios/raft --file raft.baseline\n",
     .operands = {.least = 2, .most = INT_MAX, .missing = "save or check, scenarios or folders, and --file FILE"},
     .options = rows,
+    .short_help = {.options = "--file --seeds --band --metric --set --jobs --json",
+                   .about = "save runs the scenarios under the paths, and writes their metrics to FILE.\n"
+                            "check runs them again, and fails if a metric is worse or a guarantee is lost.\n"},
     .run = run_baseline,
     .takes_plugins = true,
 };
