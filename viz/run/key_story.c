@@ -1,5 +1,6 @@
 #include "viz/run/key_story.h"
 
+#include "sim/check/relevance.h"
 #include "sim/run/words/names.h"
 
 #include <inttypes.h>
@@ -29,7 +30,8 @@ bool key_story_watch(struct key_story *story, const struct counterexample *it) {
     }
     struct run *again = run_prepare(scenario, &(struct run_options){.tie_salt = story->run->options.tie_salt});
     story->log = stage_log_new(again);
-    story->log->has_only_key = post == NULL || post->outcome == OUTCOME_OK; /* only its reply has a post's number */
+    story->log->has_only_key =
+        post == NULL || relevance_without_result(post) == NULL; /* only its reply has a post's number */
     story->log->only_key = post != NULL ? (uint64_t)post->result : it->result.keys[0];
     run_advance(again, it->at, UINT64_MAX);
     run_free(again);
@@ -167,7 +169,7 @@ static void tell_spread(const struct key_story *story, const struct operation *p
 
 static void tell_request(struct counterexample *it, const struct operation *request, struct phrase words,
                          const char *noun) {
-    const bool is_over = request->outcome == OUTCOME_OK && request->completed <= it->at;
+    const bool is_over = relevance_without_result(request) == NULL && request->completed <= it->at;
     if (is_over) {
         const struct phrase attempts = phrase_of(", after the client has sent it %u times", request->attempts);
         counterexample_add_cause(

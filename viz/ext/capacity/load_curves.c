@@ -162,11 +162,12 @@ void load_curves_draw(struct canvas *canvas, struct rect area, const char *title
     assert(count >= 1 && count <= LOAD_CURVES_MOST);
     const struct curves all = {curves, count};
     const enum figure last = has_failures(all) ? FIGURE_FAILED : FIGURE_P99;
-    const struct phrase about = phrase_of(
-        "One run at each load. %s without a fault. %s",
-        last == FIGURE_FAILED ? "Times are those of served requests" : "All requests are served. Times are those",
-        curves->low > 0 ? "The curves have the middle costs; each capacity is a range over two fits."
-                        : "A dashed vertical line is a capacity.");
+    const struct phrase about =
+        phrase_of("One run at each load. %s %s",
+                  last == FIGURE_FAILED ? "Times are those of served requests without a fault."
+                                        : "Times are those without a fault; above a capacity, they keep growing.",
+                  curves->low > 0 ? "The curves have the middle costs; each capacity is a range over two fits."
+                                  : "A dashed vertical line is a capacity.");
     double top = area.y + chart_head(canvas, area, title, about.text);
     top += draw_legend(canvas, (struct rect){area.x, top, area.width, 0}, all);
     const double step = (area.y + area.height - top + GAP) / (double)(last + 1);
