@@ -84,6 +84,19 @@ static void look_at_members(struct cluster *cluster, struct active_fault *active
             cluster->occurrences[active->occurrence].nodes++;
         }
         *state = is_there ? IS_COUNTED : *state == 0 ? IS_OPEN : *state;
+        if (active->config->kind == FAULT_MEMBER_ADD && cluster->late_joins != NULL) {
+            cluster->late_joins[targets[i]] = 0;
+        }
+    }
+}
+
+void admin_note_voters(struct cluster *cluster, const struct node *leader, uint64_t voters) {
+    for (uint32_t i = 0; cluster->late_joins != NULL && i < leader->system->nodes && i < 64; i++) {
+        uint32_t *asker = &cluster->late_joins[leader->system->first_node + i];
+        if (*asker != 0 && (voters >> i & 1) != 0) {
+            cluster->occurrences[*asker - 1].nodes++;
+            *asker = 0;
+        }
     }
 }
 
@@ -309,6 +322,19 @@ static bool has_accepted_change(const struct active_fault *active, const struct 
            memchr(active->to + config->first_node, IS_OPEN, config->nodes) != NULL;
 }
 
+/* A node that is still catching up counts when it becomes a voter. */
+static void await_joins(struct cluster *cluster, const struct active_fault *active, const node_id *targets,
+                        size_t count) {
+    if (cluster->late_joins == NULL) {
+        cluster->late_joins = arena_alloc(cluster->arena, cluster->node_count * sizeof *cluster->late_joins);
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (active->to[targets[i]] == IS_OPEN) {
+            cluster->late_joins[targets[i]] = active->occurrence + 1;
+        }
+    }
+}
+
 void admin_end(struct cluster *cluster, struct active_fault *active) {
     if (fault_kinds[active->config->kind].acts_on != FAULT_ON_MEMBERS) {
         return;
@@ -318,6 +344,9 @@ void admin_end(struct cluster *cluster, struct active_fault *active) {
         size_t count = list_nodes(cluster_system(cluster, system), active->from, targets);
         look_at_members(cluster, active, system, targets, count);
         cluster->occurrences[active->occurrence].nodes += has_accepted_change(active, cluster_system(cluster, system));
+        if (active->config->kind == FAULT_MEMBER_ADD && cluster_system(cluster, system)->model->member != NULL) {
+            await_joins(cluster, active, targets, count);
+        }
     }
     arena_free(cluster->arena, targets, cluster->node_count * sizeof *targets);
 }
