@@ -956,7 +956,7 @@ enum probe_kind {
      * Also publish this at boot. */
     PROBE_LEVEL,
     /* The set of replicas c is not enough for an operation. Its key has the replicas a in one ring, and b in the other;
-     * b is 0 if that ring does not count. */
+     * b is 0 if that ring does not count. A leader of Raft gives only c, since its voters are known. */
     PROBE_WAIT,
     /* PROBE_GIVE: the node has version b of key a on disk, and node c is to take it over. PROBE_HOLD: the node has
      * version b of key a; publish this for each key before PROBED_RING_SWITCHED. A merge never lowers a version. With c

@@ -46,6 +46,7 @@ enum admin_answer rf_change_members(struct node *node, struct raft *raft, const 
 void rf_go_on_with_change(struct node *node, struct raft *raft); /* continues once the joining nodes have caught up */
 void rf_give_up_change(struct node *node, struct raft *raft);    /* gives up if a joining node does not reply */
 void rf_leave_joint(struct node *node, struct raft *raft);       /* appends the configuration of the new voters alone */
+void rf_probe_waits(struct node *node, const struct raft *raft); /* call it when the leader has acted on a reply */
 /* The leader's next step once a configuration is committed. */
 void rf_members_committed(struct node *node, struct raft *raft);
 

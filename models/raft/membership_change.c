@@ -70,6 +70,21 @@ static void append_change(struct node *node, struct raft *raft) {
     rf_disk_progress(node, raft);
 }
 
+/* An entry of an older term waits for the leader's own, and any entry for the holders of read leases. */
+void rf_probe_waits(struct node *node, const struct raft *raft) {
+    if (!is_changing(raft) && raft->members.learners == 0) {
+        return;
+    }
+    const uint64_t index =
+        raft->commit_index < raft->term_start_index ? raft->term_start_index : raft->commit_index + 1;
+    if (index <= rf_index_at_holders(raft, rf_last_index(raft))) {
+        node_probe(node, PROBE_WAIT, 0, 0, rf_nodes_at(raft, RF_MARK_MATCH, index));
+    }
+    if (raft->reads.count > 0 && raft->confirmed_round < raft->round) {
+        node_probe(node, PROBE_WAIT, 0, 0, rf_nodes_at(raft, RF_MARK_ROUND, raft->confirmed_round + 1));
+    }
+}
+
 /* ---- Catching up (dissertation 4.2.1) ---- */
 
 static void begin_round(struct node *node, struct raft *raft) {

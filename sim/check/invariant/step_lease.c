@@ -4,6 +4,10 @@
 
 #include <inttypes.h>
 
+static const char *round_name(const struct steps *steps) {
+    return steps->phase1_quorum != 0 ? "ballot" : "term";
+}
+
 /* The nodes that are free to elect another than this leader. A leader of Paxos may have gone on to a later ballot,
  * which a holder that is cut off does not know. */
 static uint64_t free_nodes(const struct steps *steps, const struct probe *read, node_id leader) {
@@ -43,12 +47,13 @@ static void judge_leader_lease(struct steps *steps, const struct probe *read, no
     const uint64_t nodes = free_nodes(steps, read, leader);
     if (newest->b > read->c && newest->node != leader &&
         step_break(steps, RULE_READ_LEADER, read,
-                   "serves a read under its lease of term %" PRIu64 ", after another leader was elected", read->c)) {
-        step_event(steps, newest->node, newest->at, "became leader of term %" PRIu64, newest->b);
+                   "serves a read under its lease of %s %" PRIu64 ", after another leader was elected",
+                   round_name(steps), read->c)) {
+        step_event(steps, newest->node, newest->at, "became leader of %s %" PRIu64, round_name(steps), newest->b);
     }
     if (can_elect(steps, read->node, nodes) &&
-        step_break(steps, RULE_READ_LEASE, read, "serves a read under a lease of term %" PRIu64 " that does not hold",
-                   read->c)) {
+        step_break(steps, RULE_READ_LEASE, read, "serves a read under a lease of %s %" PRIu64 " that does not hold",
+                   round_name(steps), read->c)) {
         tell_last_grant(steps, read);
         step_fact_nodes(steps, "Nodes that could elect another leader", nodes);
     }
@@ -57,8 +62,8 @@ static void judge_leader_lease(struct steps *steps, const struct probe *read, no
 /* A read lease rests on the lease of the leader that has granted it. */
 static void judge_holder_read(struct steps *steps, const struct probe *read, const struct step_node *holder) {
     if (holder->unawaited_at <= read->at &&
-        step_break(steps, RULE_READ_GRANT, read, "serves a read under a read lease of term %" PRIu64 " that has ended",
-                   read->c)) {
+        step_break(steps, RULE_READ_GRANT, read, "serves a read under a read lease of %s %" PRIu64 " that has ended",
+                   round_name(steps), read->c)) {
         step_event(steps, holder->grant.node, holder->grant.at, "granted that lease");
         step_event(steps, holder->grant.node, holder->unawaited_at, "stopped waiting for this holder");
     }
@@ -73,8 +78,8 @@ static sim_time end_of_grant(const struct probe *grant) {
 static void judge_use_of_lease(struct steps *steps, const struct probe *probe, uint64_t term, const char *use) {
     const struct step_node *leader = step_node_of(steps, probe->node);
     if (leader->handed_term == term &&
-        step_break(steps, RULE_HAND_OVER_LEASE, probe,
-                   "%s under its lease of term %" PRIu64 ", after it has handed over", use, term)) {
+        step_break(steps, RULE_HAND_OVER_LEASE, probe, "%s under its lease of %s %" PRIu64 ", after it has handed over",
+                   use, round_name(steps), term)) {
         step_event(steps, probe->node, leader->handed_at, "told its successor to take over");
     }
 }
@@ -87,7 +92,8 @@ static void judge_hand_over(struct steps *steps, const struct probe *probe) {
                              holder->unawaited_at == SIM_NEVER && end_of_grant(&holder->grant) > probe->at;
         const char *name = invariants_node_name(steps->invariants, steps->invariants->first + i);
         if (is_held && step_break(steps, RULE_HAND_OVER_GRANTS, probe,
-                                  "hands over in term %" PRIu64 ", while %s may hold a read lease", probe->b, name)) {
+                                  "hands over in %s %" PRIu64 ", while %s may hold a read lease", round_name(steps),
+                                  probe->b, name)) {
             step_event(steps, probe->node, holder->grant.at, "granted that lease, for %" PRIu64 " ms",
                        holder->grant.c / SIM_MILLISECOND);
             step_fact(steps, "It has not heard that %s has given the lease back", name);
@@ -107,12 +113,13 @@ static void judge_grant(struct steps *steps, const struct probe *grant) {
     judge_use_of_lease(steps, grant, grant->b, "grants a read lease");
     if (newest->b > grant->b && newest->node != grant->node &&
         step_break(steps, RULE_GRANT_LEADER, grant,
-                   "grants a read lease in term %" PRIu64 ", after another leader was elected", grant->b)) {
-        step_event(steps, newest->node, newest->at, "became leader of term %" PRIu64, newest->b);
+                   "grants a read lease in %s %" PRIu64 ", after another leader was elected", round_name(steps),
+                   grant->b)) {
+        step_event(steps, newest->node, newest->at, "became leader of %s %" PRIu64, round_name(steps), newest->b);
     }
     if (can_elect(steps, grant->node, nodes) &&
-        step_break(steps, RULE_GRANT_LEASE, grant, "grants a read lease that outlasts its own lease of term %" PRIu64,
-                   grant->b)) {
+        step_break(steps, RULE_GRANT_LEASE, grant, "grants a read lease that outlasts its own lease of %s %" PRIu64,
+                   round_name(steps), grant->b)) {
         step_fact(steps, "The read lease lasts %" PRIu64 " ms", grant->c / SIM_MILLISECOND);
         step_fact_nodes(steps, "Nodes that could elect another leader by then", nodes);
     }

@@ -489,6 +489,15 @@ static void note_catching_up(struct steps *steps, const struct probe *probe) {
     }
 }
 
+static void judge_leader_wait(struct steps *steps, const struct probe *probe) {
+    const struct step_node *node = step_node_of(steps, probe->node);
+    if (step_is_majority(node, probe->c) &&
+        step_break(steps, RULE_CHANGE_LEVEL, probe, "waits for more nodes than a majority of its voters")) {
+        step_fact_voters(steps, node);
+        step_fact_nodes(steps, "These have confirmed", probe->c);
+    }
+}
+
 /* One handler may change the log and the voters in any order, so they are compared at the node's next later step. */
 static void watch_voters(struct steps *steps, const struct probe *probe) {
     struct step_node *node = step_node_of(steps, probe->node);
@@ -517,6 +526,9 @@ void raft_steps_judge(struct steps *steps, const struct probe *probe) {
         break;
     case PROBE_CATCH_UP:
         note_catching_up(steps, probe);
+        break;
+    case PROBE_WAIT:
+        judge_leader_wait(steps, probe);
         break;
     case PROBE_APPEND:
         judge_append(steps, probe);

@@ -46,6 +46,8 @@ const struct step_rule step_rules[RULE_COUNT + 1] = {
                                  "a leader changes one voter at a time, or passes through joint consensus"),
     [RULE_VOTERS_SOURCE] =
         RAFT("Reconfigure.source", "Raft 6 and 7", "a node's voters come from its log or its snapshot"),
+    [RULE_CHANGE_LEVEL] = RAFT("Reconfigure.level", "Ongaro's dissertation 4.2.1",
+                               "a change makes requests wait only for majorities of the old and the new voters"),
     [RULE_RAFT_ANSWER] = RAFT("ClientRequest.reply", "Raft 5.3", "a client gets the result of its own command"),
     [RULE_PROMISE] = PAXOS("Phase1b", SIMPLE "2.2", "an acceptor's promise never goes back"),
     [RULE_COUNTED_PROMISE] = PAXOS("Phase2a.promise", SIMPLE "2.5", "a proposer counts only durable promises"),
@@ -130,6 +132,7 @@ const char *const step_dangers[RULE_COUNT] = {
     [RULE_HEARD_TERM] = "The others keep refusing its requests, so a connected majority can stay without a leader",
     [RULE_VOTERS_SOURCE] =
         "Its majorities need not overlap with those of the others, so it can lead or commit without them",
+    [RULE_CHANGE_LEVEL] = "One node that is slow, down or still catching up can stop all clients",
     [RULE_RAFT_ANSWER] = "A write is confirmed that never takes effect, or a read returns a wrong value",
     [RULE_PAXOS_ANSWER] = "A write is confirmed that never takes effect, or a read returns a wrong value",
     [RULE_RING_STEP] = "One node can write only to the old replicas while another reads from the new ones",

@@ -460,6 +460,17 @@ START_TEST(a_snapshot_brings_its_voters) {
 }
 END_TEST
 
+START_TEST(a_change_waits_for_both_majorities_and_no_more) {
+    commits(1, 1, 1);
+    appends(1, 2, 1);
+    probe(1, PROBE_VOTERS, 3, ALL, 2);
+    probe(1, PROBE_WAIT, 0, 0, 5); /* a majority of the old voters only */
+    expect(NULL);
+    probe(1, PROBE_WAIT, 0, 0, 3);
+    expect("Reconfigure.level");
+}
+END_TEST
+
 START_TEST(a_change_is_open_until_the_new_voters_alone_are_committed) {
     commits(1, 1, 1);
     probe(1, PROBE_CATCH_UP, 1, 1, 0);
@@ -862,6 +873,7 @@ static Suite *make_suite(void) {
     tcase_add_test(raft, a_client_gets_the_result_of_its_own_entry);
     tcase_add_loop_test(raft, voters_go_with_their_entry, 0, 2);
     tcase_add_loop_test(raft, a_snapshot_brings_its_voters, 0, 2);
+    tcase_add_test(raft, a_change_waits_for_both_majorities_and_no_more);
     tcase_add_test(raft, a_change_is_open_until_the_new_voters_alone_are_committed);
     tcase_add_test(paxos, a_client_gets_the_result_of_its_own_slot);
     tcase_add_test(paxos, a_promise_does_not_go_back);
