@@ -15,6 +15,10 @@ void cluster_count_work(struct cluster *cluster) {
     }
 }
 
+uint64_t cluster_log_end(const struct cluster *cluster, node_id id) {
+    return cluster->log_ends != NULL ? cluster->log_ends[id] : 0;
+}
+
 struct node_work cluster_work(const struct cluster *cluster, node_id id) {
     assert(cluster->work != NULL);
     const struct cores *cores = cluster_node(cluster, id)->cores;

@@ -24,6 +24,7 @@ struct node_work {
 /* Counting takes time, so it begins with this call. It does not change the run. */
 void cluster_count_work(struct cluster *cluster);
 struct node_work cluster_work(const struct cluster *cluster, node_id id);
+uint64_t cluster_log_end(const struct cluster *cluster, node_id id); /* the index of the last entry that it appended */
 
 /* The nanoseconds that this work takes: of its serial part, and of all of it. */
 double work_log_time(const struct node_work *work, const struct processor_costs *costs);

@@ -5,6 +5,7 @@
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/load/judged.h"
+#include "sim/machine/work.h"
 #include "sim/measure/messages/messages.h"
 #include "sim/measure/messages/published.h"
 #include "sim/measure/systems/pending_items.h"
@@ -20,7 +21,7 @@ static const double least_growth = 3;      /* items */
 static const double deviations = 3;        /* of the noise, which growth has to exceed */
 static const double doubt_when_full = 0.5; /* factor on the noise: growth is then likely, and needs less evidence */
 
-enum gauge_kind { GAUGE_TABLE, GAUGE_MESSAGES, GAUGE_CORES, GAUGE_CLIENTS, GAUGE_KIND_COUNT };
+enum gauge_kind { GAUGE_TABLE, GAUGE_MESSAGES, GAUGE_CORES, GAUGE_CLIENTS, GAUGE_FOLLOWERS, GAUGE_KIND_COUNT };
 
 struct gauge {
     double levels[MOST_LOOKS];
@@ -32,11 +33,12 @@ struct backlogs {
     struct interval loaded;
     sim_time times[MOST_LOOKS];
     uint32_t looks;
-    /* By kind; then by table, by system, by system, and one for all clients. */
+    /* By kind; then by table, by system, by system, one for all clients, and by system. */
     struct gauge *gauges[GAUGE_KIND_COUNT];
     uint32_t counts[GAUGE_KIND_COUNT];
     struct gauge waited; /* the sum of the times that the operations of GAUGE_CLIENTS have waited, in seconds */
     uint32_t *asked;     /* for load_under_way */
+    uint64_t *log_ends;  /* by node, at the last look */
 };
 
 /* ---- Looking ---- */
@@ -87,10 +89,12 @@ struct backlogs *backlogs_new(const struct run *run) {
     backlogs->counts[GAUGE_TABLE] = backlogs->journal != NULL ? backlogs->journal->design->table_count : 0;
     backlogs->counts[GAUGE_MESSAGES] = backlogs->counts[GAUGE_CORES] = run->scenario->system_count;
     backlogs->counts[GAUGE_CLIENTS] = 1;
+    backlogs->counts[GAUGE_FOLLOWERS] = run->scenario->system_count;
     for (int kind = 0; kind < GAUGE_KIND_COUNT; kind++) {
         backlogs->gauges[kind] = memory_new(backlogs->counts[kind] + 1, sizeof(struct gauge));
     }
     backlogs->asked = memory_new(run->scenario->endpoint_count, sizeof *backlogs->asked);
+    backlogs->log_ends = memory_new(run->scenario->node_count, sizeof *backlogs->log_ends);
     return backlogs;
 }
 
@@ -99,6 +103,7 @@ struct backlogs *backlogs_copy(const struct backlogs *backlogs) {
     memcpy(copy->times, backlogs->times, sizeof copy->times);
     copy->looks = backlogs->looks;
     copy->waited = backlogs->waited;
+    memcpy(copy->log_ends, backlogs->log_ends, backlogs->run->scenario->node_count * sizeof *copy->log_ends);
     for (int kind = 0; kind < GAUGE_KIND_COUNT; kind++) {
         memcpy(copy->gauges[kind], backlogs->gauges[kind], backlogs->counts[kind] * sizeof(struct gauge));
     }
@@ -110,6 +115,7 @@ void backlogs_free(struct backlogs *backlogs) {
         free(backlogs->gauges[kind]);
     }
     free(backlogs->asked);
+    free(backlogs->log_ends);
     free(backlogs);
 }
 
@@ -135,6 +141,29 @@ static double table_level(const struct journal *journal, uint32_t index) {
         level = fmax(level, (double)journal_backlog(journal, index, rank));
     }
     return level;
+}
+
+/* The entries that only the leader has. The level stays while no follower gets any: that is a fault, and not load. */
+static void look_at_followers(struct backlogs *backlogs, uint32_t index, uint32_t look) {
+    const struct cluster *cluster = backlogs->run->cluster;
+    const struct system_config *system = cluster_system(cluster, index);
+    const node_id leader = system->is_replicated ? cluster_leader(cluster, index) : NODE_NONE;
+    uint64_t longest = 0;
+    bool has_moved = false;
+    for (node_id node = system->first_node; leader != NODE_NONE && node < system->first_node + system->nodes; node++) {
+        const uint64_t end = cluster_log_end(cluster, node);
+        if (node != leader && end > longest && cluster_can_talk(cluster, leader, node)) {
+            longest = end;
+            has_moved = end > backlogs->log_ends[node];
+        }
+        backlogs->log_ends[node] = end;
+    }
+    double *levels = backlogs->gauges[GAUGE_FOLLOWERS][index].levels;
+    if (has_moved) {
+        levels[look] = fmax(0, (double)cluster_log_end(cluster, leader) - (double)longest);
+    } else if (look > 0) {
+        levels[look] = levels[look - 1];
+    }
 }
 
 /* Each look falls at an irregular moment of its interval, so that looks never keep step with periodic work. */
@@ -163,6 +192,9 @@ void backlogs_look(struct backlogs *backlogs) {
     for (node_id node = 0; node < cluster_node_count(run->cluster); node++) {
         backlogs->gauges[GAUGE_CORES][cluster_system_of(run->cluster, node)].levels[look] +=
             cluster_queue_line(run->cluster, node).waiting;
+    }
+    for (uint32_t system = 0; system < backlogs->counts[GAUGE_FOLLOWERS]; system++) {
+        look_at_followers(backlogs, system, look);
     }
     backlogs->gauges[GAUGE_CLIENTS]->levels[look] = load_under_way(run->load, backlogs->asked);
     backlogs->waited.levels[look] = load_waited_s(run->load);
@@ -396,6 +428,8 @@ static struct phrase growth_words(const struct backlogs *backlogs, enum gauge_ki
         name = phrase_of("the backlog of %s", run->scenario->systems[index].name);
     } else if (kind == GAUGE_CORES) {
         name = phrase_of("the queue for the cores of %s", run->scenario->systems[index].name);
+    } else if (kind == GAUGE_FOLLOWERS) {
+        name = phrase_of("the number of writes that only the leader of %s has", run->scenario->systems[index].name);
     }
     if (is_sampled && load_is_sampled(run->load)) {
         growth /= load_judged_share(run->load);

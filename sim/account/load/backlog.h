@@ -1,8 +1,9 @@
 /* Whether a system keeps up with its load: no backlog grows throughout a run.
  *
  * Backlogs are the messages, changes and elements that consumers have not finished, the inputs that wait for a system's
- * cores, and the operations that clients wait for. What piles up during a fault or a peak that passes is left out, so a
- * system keeps up if it works that off afterwards, however slowly. Faults that recur are part of its normal life. */
+ * cores, the operations that clients wait for, and the writes that no follower has. What piles up during a fault or a
+ * peak that passes is left out, so a system keeps up if it works that off afterwards, however slowly. Faults that recur
+ * are part of its normal life. */
 #ifndef SIM_ACCOUNT_LOAD_BACKLOG_H
 #define SIM_ACCOUNT_LOAD_BACKLOG_H
 
