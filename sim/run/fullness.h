@@ -39,8 +39,9 @@ struct fullness {
     struct resource *resources;
     uint32_t count;
     struct node_work *rates; /* by node: its work in a second; NULL: the result is empty */
-    /* The system in which the cores of some node were full for longest. That may be another node at each time. */
+    /* The system in which the cores or the port of some node were full for longest. The node may change. */
     uint32_t crowded_system;
+    enum resource_kind crowded_kind;
     sim_time crowded_time;
 };
 

@@ -37,11 +37,15 @@ static struct phrase core_work_words(const struct run *run, const struct system_
                      system->name, names[most]);
 }
 
-/* For cores that are only full at times, or in turn. */
+/* For cores or ports that are only full at times, or in turn. */
 static struct phrase crowding_words(const struct run *run, const struct fullness *fullness) {
     const struct system_config *system = &run->scenario->systems[fullness->crowded_system];
     if (fullness->crowded_time < run->ended / 10) {
         return phrase_of("%s", "");
+    }
+    if (fullness->crowded_kind == RESOURCE_PORT) {
+        return phrase_of("the outgoing bandwidth of a node of %s is full for about %s of %s", system->name,
+                         phrase_time(fullness->crowded_time).text, phrase_time(run->ended).text);
     }
     return phrase_of("the cores of a node of %s are full for about %s of %s%s", system->name,
                      phrase_time(fullness->crowded_time).text, phrase_time(run->ended).text,
