@@ -98,7 +98,8 @@ static cJSON *list_regions(const cJSON *feed, const struct network_config *netwo
     return list;
 }
 
-/* Returns the store's name. NULL: the feed is in one region, or its store has a model of its own. */
+/* Returns the store's name. NULL: the store has a model of its own, or the feed is in one region and asks for no
+ * replication. */
 static const char *add_replicated_store(cJSON *systems, const cJSON *feed, const struct network_config *network) {
     char *name = memory_format("%s-store", feed->string);
     cJSON *regions = list_regions(feed, network), *store = NULL;
@@ -106,6 +107,13 @@ static const char *add_replicated_store(cJSON *systems, const cJSON *feed, const
         store = fill(systems, name, cJSON_Parse(replicated_store), 2);
         const cJSON *placement = fill(store, "placement", cJSON_Duplicate(regions, true), 0);
         fill(store, "nodes", cJSON_CreateNumber(cJSON_IsArray(placement) ? cJSON_GetArraySize(placement) : 1), 0);
+    } else if (!has_model(member(systems, name)) &&
+               member(member(member(systems, name), "params"), "replication") != NULL) {
+        store = fill(systems, name, cJSON_Parse(replicated_store), 2);
+        fill(store, "nodes", cJSON_CreateNumber(3), 0);
+        if (member(feed, "placement") != NULL) {
+            fill(store, "placement", cJSON_Duplicate(member(feed, "placement"), true), 0);
+        }
     }
     cJSON_Delete(regions);
     free(name);
