@@ -68,6 +68,9 @@ def of_comparison(choice, seeds, plot):
             yield "the worst stop", period["worst_stop_s"], max(stops)
         shares = [[it["failed"] for it in pair if it["failed"] is not None] for pair in zip(period["reads"], period["writes"])]
         serves = all(it and max(it) <= 0.05 for it in shares) and (period["stop_s"] or 0) < 3
+        if not choice["periods"][at]["phase"]:
+            serves &= all(now["failed"] is not None or usual["failed"] is None
+                          for kind in ("reads", "writes") for now, usual in zip(period[kind], row["periods"][0][kind]))
         is_late = choice["periods"][at]["late_s"] > 0 and period["touched"]
         yield f"serves every region in period {at}", 1 in choice["best"]["serves_every_region"][at], serves and is_sound(row) and not is_late
     for share in re.findall(r"serves (\S+) overall", plot) if len(row["periods"]) == 2 else ():

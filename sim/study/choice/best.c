@@ -47,6 +47,18 @@ bool best_has_silent_region(const struct choice *choice, const struct choice_row
     return false;
 }
 
+/* A region's reads can succeed where its writes would not. */
+static bool lacks_usual_requests(const struct choice *choice, const struct choice_row *row, uint32_t period) {
+    for (uint32_t i = 0; i < choice->setting.region_count * ACCESS_COUNT && !choice->periods[period].is_phase; i++) {
+        const uint32_t region = i / ACCESS_COUNT, access = i % ACCESS_COUNT;
+        if (!choice->setting.regions[region].is_foreign && isnan(row->periods[period].cells[region][access].failed) &&
+            !isnan(row->periods[NORMAL_PERIOD].cells[region][access].failed)) {
+            return true;
+        }
+    }
+    return best_has_silent_region(choice, row, period);
+}
+
 /* It follows from the table, and not from the findings of single seeds. Only what is not simulated has no cell. */
 static bool serves_those_who_ask(const struct choice *choice, const struct choice_row *row, uint32_t period) {
     const struct row_period *cells = &row->periods[period];
@@ -131,7 +143,7 @@ static bool is_listed(const struct choice *choice, const struct choice_row *row,
     case BEST_DELIVERY:
         return best_is_asked(question, period) && has_least(choice, row, question, period);
     default:
-        return serves_those_who_ask(choice, row, period) && !best_has_silent_region(choice, row, period);
+        return serves_those_who_ask(choice, row, period) && !lacks_usual_requests(choice, row, period);
     }
 }
 
@@ -324,7 +336,7 @@ void best_put(const struct choice *choice, struct json_writer *json) {
 /* Whether a design would be listed for its service if each region had sent a request. */
 static bool may_serve_unseen(const struct choice *choice, uint32_t period) {
     for (const struct choice_row *row = choice->rows; row < choice->rows + choice->row_count; row++) {
-        if (!best_rules_out(row) && best_has_silent_region(choice, row, period) &&
+        if (!best_rules_out(row) && lacks_usual_requests(choice, row, period) &&
             serves_those_who_ask(choice, row, period)) {
             return true;
         }
