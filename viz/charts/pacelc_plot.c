@@ -130,6 +130,8 @@ static uint64_t draw_normally(struct canvas *canvas, struct rect area, struct de
             is_stale ? phrase_of("%s stale", choice_stale(&choice->rows[i], NORMAL_PERIOD).text) : (struct phrase){""};
         if (choice_needs_clocks(&choice->rows[i])) {
             marks->notes[i] = phrase_of("needs accurate clocks");
+        } else if (!is_stale && choice_has_staleness(choice) && !choice_is_never_stale(&choice->rows[i])) {
+            marks->notes[i] = phrase_of("can be stale");
         }
     }
     const uint64_t numbered = design_marks_draw(&chart, marks);
@@ -274,8 +276,8 @@ static double draw_legend(struct canvas *canvas, struct rect area, const struct 
         with_clocks |= numbered & (uint64_t)choice_needs_clocks(&choice->rows[i]) << i;
     }
     const struct phrase condition = phrase_of(" (%s: if clocks are accurate)", best_numbers(choice, with_clocks).text);
-    text_add(&words, "%sFilled: never stale%s. Purple: some reads were stale.%s", numbered != 0 ? ". " : "",
-             with_clocks != 0 ? condition.text : "",
+    text_add(&words, "%sFilled: never stale%s. Hollow: no guarantee. Purple: some reads were stale.%s",
+             numbered != 0 ? ". " : "", with_clocks != 0 ? condition.text : "",
              best_ruled_out(choice) != 0 ? " Framed: ruled out by a finding." : "");
     const struct paragraph legend = {words.bytes, TYPE_AXIS, INK_FAINT, UINT32_MAX, true};
     const double height = paragraph_draw(canvas, area, legend);

@@ -42,6 +42,9 @@ static struct phrase capacity_words(const struct load_curve *curve) {
         char high[48];
         load_dial_print(curve->counts_clients, curve->low, load, sizeof load);
         load_dial_print(curve->counts_clients, curve->high, high, sizeof high);
+        if (text_is_same(load, high)) {
+            return phrase_of("capacity %s", load);
+        }
         return isinf(curve->high) ? phrase_of("at least %s", load) : phrase_of("%s to %s", load, high);
     }
     return phrase_of("capacity %s%s", curve->outcome == CAPACITY_UNLIMITED ? "at least " : "", load);
