@@ -8,6 +8,8 @@
 #include "sim/scenario/model_traits.h"
 #include "sim/scenario/regions.h"
 
+#include <string.h>
+
 bool has_clients_outside(const struct scenario *scenario, uint32_t place) {
     for (uint32_t region = 0; region < scenario->network.region_count; region++) {
         if (region_clients(scenario, region) > 0 && !network_is_within(&scenario->network, region, place)) {
@@ -47,6 +49,25 @@ struct phrase find_fatal_places(const struct scenario *scenario, const struct sy
         }
     }
     return list;
+}
+
+uint32_t placed_leader(const struct system_config *system) {
+    const struct traits traits = {.model = system->model, .params = system->params};
+    if (traits_apply(&traits, "failover=never")) {
+        return 0;
+    }
+    const struct model_trait *trait = traits_next(&traits, TRAIT_LEADERS, NULL);
+    const struct parameter *leaders = trait != NULL ? traits_parameter(system->model, trait->parameter) : NULL;
+    const uint32_t *ranks = NULL;
+    if (leaders != NULL && leaders->type == PARAM_RANKS) {
+        memcpy((void *)&ranks, (const char *)system->params + leaders->offset, sizeof ranks);
+    }
+    for (uint32_t node = 0; ranks != NULL && node < system->nodes; node++) {
+        if (ranks[node] == 0) {
+            return node;
+        }
+    }
+    return UINT32_MAX;
 }
 
 /* Flexible Paxos: the two quorums must overlap, so a small one for writes means a large one for elections. */
@@ -99,7 +120,7 @@ struct phrase stale_reason_of(const struct scenario *scenario) {
     const struct traits traits = {.model = system->model, .params = system->params};
     if (lax_is_system(scenario, system)) {
         const bool has_quorums = traits_parameter(system->model, "r") != NULL;
-        return phrase_of("%s; latencies that vary more may show it",
+        return phrase_of("%s; fewer keys or more jitter may show it",
                          has_quorums ? "r + w ≤ n" : "a replica answers alone");
     }
     if (traits_apply(&traits, "fanout=push|hybrid|rates")) {

@@ -8,6 +8,7 @@
 /* "Virginia or Ireland": the regions or zones without which a system that needs a majority cannot serve the clients
  * elsewhere; "": there is none. */
 struct phrase find_fatal_places(const struct scenario *scenario, const struct system_config *system);
+uint32_t placed_leader(const struct system_config *system); /* its index; UINT32_MAX: the settings prefer no node */
 bool is_fatal_place(const struct scenario *scenario, const struct system_config *system, uint32_t place);
 bool has_clients_outside(const struct scenario *scenario, uint32_t place);
 

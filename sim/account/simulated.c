@@ -2,6 +2,7 @@
  * decides the marks. Parameters have the names and values that a scenario would give them. */
 #include "sim/account/simulated.h"
 
+#include "sim/account/design_facts.h"
 #include "sim/account/feed_facts.h"
 #include "sim/account/service/setting.h"
 #include "sim/base/memory.h"
@@ -158,21 +159,14 @@ static struct phrase leader_words(const struct subject *it) {
     if (!system->model->has_leader || find_spread(it, NODES_ALL).count < 2) {
         return (struct phrase){""};
     }
+    const uint32_t node = placed_leader(system);
+    if (node == UINT32_MAX) {
+        return (struct phrase){""};
+    }
     if (has_setting(system, "failover=never")) {
-        return leader_in(it, 0, json_get(it->written, "placement") != NULL);
+        return leader_in(it, node, json_get(it->written, "placement") != NULL);
     }
-    const struct model_trait *trait = traits_next(&traits, TRAIT_LEADERS, NULL);
-    const struct parameter *leaders = trait != NULL ? traits_parameter(system->model, trait->parameter) : NULL;
-    const uint32_t *ranks = NULL;
-    if (leaders != NULL && leaders->type == PARAM_RANKS) {
-        memcpy((void *)&ranks, (const char *)system->params + leaders->offset, sizeof ranks);
-    }
-    for (uint32_t node = 0; ranks != NULL && node < system->nodes; node++) {
-        if (ranks[node] == 0) {
-            return leader_in(it, node, is_parameter_written(it, trait->parameter));
-        }
-    }
-    return (struct phrase){""};
+    return leader_in(it, node, is_parameter_written(it, traits_next(&traits, TRAIT_LEADERS, NULL)->parameter));
 }
 
 /* ---- Parameters ---- */

@@ -37,14 +37,16 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
          .advice = "Let a write wait for more copies, or for the disk. To demand that no write is lost, add "
                    "{\"check\": \"no-lost-writes\"} to \"expect\".",
          .is_alarm = true},
-    [FINDING_COPIES_DESTROYED] = {.name = "copies-destroyed",
-                                  .is_of_service = true,
-                                  .rules_out = true,
-                                  .level = FINDING_WARNING,
-                                  .sentence = "a fault destroys every copy of the earlier writes",
-                                  .meaning = "All nodes of a store lose their data at once. No design survives that, "
-                                             "although later writes to the same keys can hide the loss.",
-                                  .advice = "Keep a copy on a node that does not share this fault."},
+    [FINDING_COPIES_DESTROYED] =
+        {.name = "copies-destroyed",
+         .is_of_service = true,
+         .rules_out = true,
+         .level = FINDING_WARNING,
+         .sentence = "a fault destroys every copy of the earlier writes",
+         .meaning =
+             "All nodes of a store lose their data, before any of them can have it again. No design survives that, "
+             "although later writes to the same keys can hide the loss.",
+         .advice = "Keep a copy on a node that does not share this fault."},
     [FINDING_WRITES_AT_RISK] =
         {.name = "writes-at-risk",
          .is_of_service = true,
@@ -216,7 +218,7 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
                    "overloaded. If the system only needs more time, increase the \"duration\" of the scenario."},
     [FINDING_REPLICA_LAGS] = {.name = "replica-lags",
                               .level = FINDING_WARNING,
-                              .sentence = "{subject} falls behind and never catches up",
+                              .sentence = "{subject} falls behind, and has not caught up by the end",
                               .meaning =
                                   "This node is up and connected, but its log has been behind for at least 5 s "
                                   "at the end. So the system can survive one node failure less than you would expect.",
@@ -448,10 +450,11 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
     [FINDING_UNCOPIED_DATA] =
         {.name = "uncopied-data",
          .level = FINDING_NOTE,
-         .sentence = "the nodes of {subject} never copy \"existing_keys\" to each other, so a node that needs all data "
-                     "catches up too fast",
-         .meaning = "In this model, a node that returns or joins gets only what the run has written.",
-         .advice = "To see how long a whole copy takes, use the model raft, paxos, zab or quorum."},
+         .sentence = "an empty node of {subject} gets no copy of \"existing_keys\", so it is ready too soon",
+         .meaning =
+             "In this model, a node that is replaced, loses its disk or joins gets only what the run has written.",
+         .advice = "To see how long a whole copy takes, use the model raft, paxos or zab. For quorum, use the faults "
+                   "\"member-add\" and \"member-remove\"."},
     [FINDING_NO_CONGESTION] =
         {.name = "bulk-under-loss",
          .level = FINDING_NOTE,
@@ -508,6 +511,19 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
          .meaning = "The fault hits only nodes. It spares the messages of clients, or the clocks that give "
                     "their writes a timestamp.",
          .advice = "Name the clients too, as in [\"all\", \"clients\"]."},
+    [FINDING_SPARED_LEADER] =
+        {.name = "spared-leader",
+         .level = FINDING_NOTE,
+         .sentence =
+             "the fault \"{subject}\" misses the leader, so it shows no failover; also try \"leader\" as its target",
+         .meaning = "The fault names a node or a place, but an election has chosen the leader. So one design can look "
+                    "better than another by luck.",
+         .advice = "Let the fault hit \"leader\" or \"follower\", or give the system a preferred leader."},
+    [FINDING_FAR_WORKERS] = {.name = "far-workers",
+                             .level = FINDING_NOTE,
+                             .meaning = "Every node of a feed pushes posts, however far it is from the store of the "
+                                        "timelines. A post with many followers takes several of these round trips.",
+                             .advice = "Raise the feed's \"window\", or place its nodes near the store."},
     [FINDING_CLOSED_LOOP] = {.name = "closed-loop",
                              .level = FINDING_NOTE,
                              .meaning =

@@ -280,7 +280,7 @@ START_TEST(the_story_names_lagging_nodes) {
     uint32_t told = 0;
     for (uint32_t i = 0; i < story.count; i++) {
         if (strstr(story.lines[i].text, "falls behind") != NULL) {
-            ck_assert_str_eq(story.lines[i].text, "store/3 falls behind and never catches up");
+            ck_assert_str_eq(story.lines[i].text, "store/3 falls behind, and has not caught up by the end");
             ck_assert_int_eq(story.lines[i].at, 6 * SIM_SECOND);
             told++;
         }

@@ -165,7 +165,8 @@ static bool can_join(const struct finding_group *group, const struct run_finding
     if (strcmp(own->subject.text, finding->subject.text) != 0 || own->subjects_differ != finding->subjects_differ) {
         return false;
     }
-    return finding->level == FINDING_NOTE || (own->runs == group->runs && finding->runs == runs);
+    const bool is_as_frequent = own->runs * runs == finding->runs * group->runs;
+    return is_as_frequent && (finding->level == FINDING_NOTE || finding->runs == runs);
 }
 
 static void add_to_groups(struct finding_groups *groups, const struct run_finding *finding, uint64_t runs,

@@ -75,7 +75,7 @@ struct finding_groups {
     struct finding_group *items; /* in the order of a list */
     uint32_t count, warnings;    /* `warnings`: their entries */
 };
-/* Findings with different details stay apart. So does a warning that only some runs of its pool have. */
+/* Findings stay apart if their details or frequencies differ. So does a warning that only some runs have. */
 struct finding_groups findings_group(const struct findings *const *pools, uint32_t count);
 void finding_groups_free(struct finding_groups *groups);
 

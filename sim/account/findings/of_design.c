@@ -98,7 +98,7 @@ static void add_dependencies(struct findings *findings, const struct scenario *s
         if (names.text[0] != '\0') {
             findings_add(findings, &(struct run_finding){
                                        .kind = FINDING_SINGLE_POINT,
-                                       .subject = phrase_of("all clients depend on %s", names.text),
+                                       .subject = phrase_of("all writes stop if %s is lost", names.text),
                                        .detail = phrase_of("the other places have too few nodes for a majority")});
         }
     }

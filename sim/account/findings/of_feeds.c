@@ -7,6 +7,8 @@
 #include "sim/scenario/model_traits.h"
 #include "sim/scenario/regions.h"
 
+#include <assert.h>
+#include <math.h>
 #include <stdlib.h>
 
 static void add_single_points(struct findings *findings, const struct scenario *scenario,
@@ -85,6 +87,42 @@ static void add_idle_celebrities(struct findings *findings, const struct run *ru
     }
 }
 
+/* The followers of the most popular celebrity whose posts are pushed; 0: there is none. */
+static double most_pushed(const struct scenario *scenario, const struct system_config *feed) {
+    const bool pushes_all = traits_apply(&(struct traits){.model = feed->model, .params = feed->params}, "fanout=push");
+    double most = 0;
+    for (uint32_t i = 0; i < scenario->graph.celebrity_count; i++) {
+        if (pushes_all || scenario->graph.celebrities[i] < feed_threshold(feed)) {
+            most = fmax(most, scenario->graph.celebrities[i]);
+        }
+    }
+    return most;
+}
+
+static void add_far_workers(struct findings *findings, const struct run *run, const struct system_config *feed) {
+    assert(text_is_same(feed->uses[0].name, "timelines"));
+    const uint32_t store = feed->uses[0].system;
+    if (store == UINT32_MAX || feed->regions == NULL) {
+        return;
+    }
+    const node_id leader = cluster_leader(run->cluster, store);
+    const node_id writer = leader != NODE_NONE ? leader : run->scenario->systems[store].first_node;
+    double nearest_s = INFINITY, farthest_s = 0;
+    for (node_id node = feed->first_node; node < feed->first_node + feed->nodes; node++) {
+        const double trip_s = 2 * cluster_mean_latency(run->cluster, node, writer) / SIM_SECOND;
+        nearest_s = fmin(nearest_s, trip_s);
+        farthest_s = fmax(farthest_s, trip_s);
+    }
+    const double at_once = (double)(traits_integer(feed, "batch") * traits_integer(feed, "window"));
+    const double rounds = ceil(most_pushed(run->scenario, feed) / at_once);
+    if (rounds > 1 && rounds * (farthest_s - nearest_s) >= PAUSE_S) {
+        findings_add_detail(findings, FINDING_FAR_WORKERS, feed->name,
+                            phrase_of("from a far node, the largest push takes %.0f round trips of %s to the store; a "
+                                      "larger \"window\" needs fewer",
+                                      rounds, phrase_seconds(farthest_s).text));
+    }
+}
+
 void detect_feeds(const struct inquiry *inquiry, struct findings *findings) {
     const struct scenario *scenario = inquiry->run->scenario;
     for (uint32_t i = 0; i < scenario->system_count; i++) {
@@ -93,6 +131,7 @@ void detect_feeds(const struct inquiry *inquiry, struct findings *findings) {
             add_idle_cap(findings, scenario, i);
             add_idle_celebrities(findings, inquiry->run);
             add_doubled_pushes(findings, inquiry->run, i);
+            add_far_workers(findings, inquiry->run, &scenario->systems[i]);
         }
     }
 }

@@ -65,6 +65,24 @@ static bool assumes_existing_keys(const struct scenario *scenario) {
     return false;
 }
 
+/* Whether a node has lost its data, or has joined, in a model that copies nothing to it. Quorums copy only for a join.
+ */
+static bool lacks_copy(const struct run *run, uint32_t index) {
+    const struct system_config *system = &run->scenario->systems[index];
+    for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster) && system->model->copied == NULL; i++) {
+        const struct fault_occurrence *it = cluster_occurrence(run->cluster, i);
+        const enum fault_kind kind = run->scenario->faults[it->fault].kind;
+        const bool joins = kind == FAULT_MEMBER_ADD && it->nodes > 0 && !cluster_has_copied_data(run->cluster, index);
+        const bool is_empty = joins || kind == FAULT_REPLACE || kind == FAULT_LOSE_DISK;
+        for (node_id node = system->first_node; is_empty && node < system->first_node + system->nodes; node++) {
+            if (fault_hits_node(it, node)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 static void add_about(struct findings *findings, enum finding_kind kind, const struct system_config *system) {
     findings_add(findings, &(struct run_finding){.kind = kind, .subject = phrase_of("%s", system->name)});
 }
@@ -80,8 +98,7 @@ void detect_network(const struct inquiry *inquiry, struct findings *findings) {
             assumes_existing_keys(run->scenario)) {
             add_about(findings, FINDING_LIGHT_COPY, system);
         }
-        const bool makes_copies = system->model->copied != NULL || text_is_same(system->model->name, "quorum");
-        if (system->is_replicated && system->existing_count > 0 && !makes_copies && run->scenario->fault_count > 0) {
+        if (system->is_replicated && system->existing_count > 0 && lacks_copy(run, i)) {
             add_about(findings, FINDING_UNCOPIED_DATA, system);
         }
         const bool is_program = system->model->check_system != NULL;

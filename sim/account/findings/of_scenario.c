@@ -1,6 +1,7 @@
 /* Findings about the scenario itself: settings that are easy to overlook, and faults that prove nothing. */
 #include "sim/account/findings/detectors.h"
 
+#include "sim/account/design_facts.h"
 #include "sim/base/memory.h"
 #include "sim/run/words/course.h"
 #include "sim/run/words/fault_words.h"
@@ -126,6 +127,48 @@ static void add_idle_faults(struct findings *findings, const struct run *run) {
     free(fates);
 }
 
+static bool names_fixed_nodes(const struct fault_config *fault) {
+    const struct selector_group *group = fault->group_count > 0 ? &fault->groups[0] : &fault->targets;
+    return group->count > 0 && (group->members[0].kind == SELECT_NODE || group->members[0].kind == SELECT_REGION);
+}
+
+static bool hits_system(const struct fault_occurrence *occurrence, const struct system_config *system) {
+    for (node_id node = system->first_node; node < system->first_node + system->nodes; node++) {
+        if (fault_hits_node(occurrence, node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A run in which the leader is hit or changes shows a failover anyway. */
+static void add_spared_leader(struct findings *findings, const struct run *run, uint32_t index) {
+    const struct system_config *system = &run->scenario->systems[index];
+    const struct fault_config *sparing = NULL;
+    if (!system->is_replicated || placed_leader(system) != UINT32_MAX) {
+        return;
+    }
+    for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
+        const struct fault_occurrence *it = cluster_occurrence(run->cluster, i);
+        const struct fault_config *fault = &run->scenario->faults[it->fault];
+        const bool isolates = fault->kind == FAULT_PARTITION && fault->form == PARTITION_ISOLATE;
+        if (!(isolates || fault_does(run, it, HARM_DOWN | HARM_PAUSE)) || !hits_system(it, system)) {
+            continue;
+        }
+        const node_id leader = leader_at(run, index, it->start - 1);
+        if (leader == NODE_NONE || fault_hits_node(it, leader) || leader != leader_at(run, index, run->ended - 1)) {
+            return;
+        }
+        if (sparing == NULL && names_fixed_nodes(fault)) {
+            sparing = fault;
+        }
+    }
+    if (sparing != NULL) {
+        findings_add(findings,
+                     &(struct run_finding){.kind = FINDING_SPARED_LEADER, .subject = phrase_of("%s", sparing->name)});
+    }
+}
+
 void detect_scenario(const struct inquiry *inquiry, struct findings *findings) {
     const struct run *run = inquiry->run;
     const struct scenario *scenario = run->scenario;
@@ -133,6 +176,7 @@ void detect_scenario(const struct inquiry *inquiry, struct findings *findings) {
     add_spared_clients(findings, scenario);
     if (scenario->workload_count > 0) {
         add_spared_clocks(findings, scenario);
+        add_spared_leader(findings, run, scenario->workloads[0].target);
     }
     add_idle_faults(findings, run);
     for (uint32_t i = 0; i < scenario->workload_count; i++) {

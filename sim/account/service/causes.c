@@ -56,18 +56,36 @@ static int64_t count_awaited_copies(const struct system_config *system) {
     return traits_apply(&traits, "write_level=quorum|local_quorum|each_quorum|all") ? 0 : traits_integer(system, "w");
 }
 
-/* Nodes that are back may have got their data again, so only those count that are still down when `last` strikes. */
+/* The least time in which an empty node can get its share of "existing_keys", even if its model does not copy them. */
+static double least_refill_s(const struct scenario *scenario, const struct system_config *system) {
+    const int64_t copies = traits_integer(system, "n");
+    const double share = system->existing_share * (copies > 0 ? fmin(1, (double)copies / system->nodes) : 1);
+    const double port =
+        system->port_bits_per_second > 0 ? system->port_bits_per_second : scenario->network.base.bits_per_second;
+    double bits = 0;
+    for (uint32_t i = 0; i < system->existing_count; i++) {
+        bits += 8 * share * (double)system->existing[i].count * system->existing[i].value_bytes;
+    }
+    return fmax(port > 0 ? bits / port : 0, system->disk_bits_per_second > 0 ? bits / system->disk_bits_per_second : 0);
+}
+
+/* Only those nodes count that are still down when `last` strikes, or cannot have their data again by then. */
 static void add_loss_at(const struct strikes *strikes, const struct fault_occurrence *last, uint32_t index,
                         struct period_causes *causes) {
     const struct system_config *system = &strikes->run->scenario->systems[index];
+    const double refill_s = least_refill_s(strikes->run->scenario, system);
     uint32_t harmed = 0, emptied = 0;
     for (node_id node = system->first_node; node < system->first_node + system->nodes; node++) {
         bool is_harmed = false, is_empty = false;
-        for (uint32_t i = 0; i < strikes->count; i++) {
-            const struct fault_occurrence *it = strikes->items[i];
-            const bool overlaps = it->start == last->start || (it->start < last->start && it->end > last->start);
+        for (uint32_t i = 0; i < cluster_occurrence_count(strikes->run->cluster); i++) {
+            const struct fault_occurrence *it = cluster_occurrence(strikes->run->cluster, i);
+            const bool overlaps = it->start == last->start || it->end > last->start;
+            const bool is_recent = (double)(last->start - it->start) / SIM_SECOND < refill_s;
             bool destroys_all;
-            if (overlaps && fault_hits_node(it, node) && destroys(strikes->run, it, index, &destroys_all)) {
+            if (it->start > last->start || !(overlaps || is_recent) || !fault_hits_node(it, node)) {
+                continue;
+            }
+            if (destroys(strikes->run, it, index, &destroys_all) && (overlaps || destroys_all)) {
                 is_harmed = true;
                 is_empty = is_empty || destroys_all;
             }

@@ -69,12 +69,15 @@ static bool says_what_to_change(enum finding_kind kind) {
     case FINDING_SLOW_SYNCS:
     case FINDING_REORDERING:
     case FINDING_LIGHT_COPY:
+    case FINDING_UNCOPIED_DATA:
     case FINDING_NO_CONGESTION:
     case FINDING_LATE_FAULT:
     case FINDING_FEW_REQUESTS:
     case FINDING_SHORT_TIMEOUT:
     case FINDING_UNPLACED_CLIENTS:
     case FINDING_SPARED_CLIENTS:
+    case FINDING_SPARED_LEADER:
+    case FINDING_FAR_WORKERS:
     case FINDING_SUCCESSES_ONLY:
     case FINDING_ADVICE:
     case FINDING_NO_VERSION:

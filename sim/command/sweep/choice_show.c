@@ -129,8 +129,9 @@ static void add_ruled_out(const struct choice *choice, struct text *out) {
             designs |= (uint64_t)(strcmp(reasons[other].text, reasons[i].text) == 0) << other;
         }
         if (reasons[i].text[0] != '\0' && (uint32_t)__builtin_ctzll(designs) == i) {
-            text_add(out, " · %s %s ruled out: %s", best_numbers(choice, designs).text,
-                     __builtin_popcountll(designs) == 1 ? "is" : "are", reasons[i].text);
+            const bool is_one = __builtin_popcountll(designs) == 1;
+            text_add(out, " · %s%s %s ruled out: %s", is_one ? "design " : "", best_numbers(choice, designs).text,
+                     is_one ? "is" : "are", reasons[i].text);
         }
     }
 }

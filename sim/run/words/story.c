@@ -221,7 +221,7 @@ static void add_stragglers(const struct run *run, struct draft *draft) {
     for (node_id id = 0; id < cluster_node_count(run->cluster); id++) {
         if (since[id] != SIM_NEVER && !ends_without_leader(run, cluster_system_of(run->cluster, id))) {
             struct story_line *line = add_line(draft, since[id]);
-            snprintf(line->text, sizeof line->text, "%s falls behind and never catches up",
+            snprintf(line->text, sizeof line->text, "%s falls behind, and has not caught up by the end",
                      cluster_name(run->cluster, id));
         }
     }

@@ -44,7 +44,7 @@ struct phrase fan_out_cell(const struct fan_out_figures *figures, enum fan_out_l
         return phrase_of("-");
     }
     if (line == LINE_DELIVERY && figures->is_slowest_late) {
-        return phrase_of("%s/not after %s", choice_time(figures->median_s).text, choice_time(value).text);
+        return phrase_of("%s/unfinished after %s", choice_time(figures->median_s).text, choice_time(value).text);
     }
     if (line == LINE_DELIVERY) {
         return choice_times(figures->median_s, value);
