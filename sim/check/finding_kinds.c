@@ -453,8 +453,8 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
          .sentence = "an empty node of {subject} gets no copy of \"existing_keys\", so it is ready too soon",
          .meaning =
              "In this model, a node that is replaced, loses its disk or joins gets only what the run has written.",
-         .advice = "To see how long a whole copy takes, use the model raft, paxos or zab. For quorum, use the faults "
-                   "\"member-add\" and \"member-remove\"."},
+         .advice = "To see how long a whole copy takes, use the model raft, paxos or zab. For quorum, first add a "
+                   "new member, and then remove the old one."},
     [FINDING_NO_CONGESTION] =
         {.name = "bulk-under-loss",
          .level = FINDING_NOTE,
