@@ -30,6 +30,7 @@ void detect_machine(const struct inquiry *inquiry, struct findings *findings);  
 void detect_scenario(const struct inquiry *inquiry,
                      struct findings *findings); /* what its author may have overlooked */
 
+bool occurrence_hits_system(const struct fault_occurrence *occurrence, const struct system_config *system);
 struct phrase slow_sync_words(const struct run *run, uint32_t system); /* "": its disks cause no elections */
 
 /* Gives the findings the levels that the scenario's version, "allow" and "deny" ask for. True: one is a failure now. */

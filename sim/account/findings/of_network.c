@@ -74,10 +74,8 @@ static bool lacks_copy(const struct run *run, uint32_t index) {
         const enum fault_kind kind = run->scenario->faults[it->fault].kind;
         const bool joins = kind == FAULT_MEMBER_ADD && it->nodes > 0 && !cluster_has_copied_data(run->cluster, index);
         const bool is_empty = joins || kind == FAULT_REPLACE || kind == FAULT_LOSE_DISK;
-        for (node_id node = system->first_node; is_empty && node < system->first_node + system->nodes; node++) {
-            if (fault_hits_node(it, node)) {
-                return true;
-            }
+        if (is_empty && occurrence_hits_system(it, system)) {
+            return true;
         }
     }
     return false;

@@ -132,7 +132,7 @@ static bool names_fixed_nodes(const struct fault_config *fault) {
     return group->count > 0 && (group->members[0].kind == SELECT_NODE || group->members[0].kind == SELECT_REGION);
 }
 
-static bool hits_system(const struct fault_occurrence *occurrence, const struct system_config *system) {
+bool occurrence_hits_system(const struct fault_occurrence *occurrence, const struct system_config *system) {
     for (node_id node = system->first_node; node < system->first_node + system->nodes; node++) {
         if (fault_hits_node(occurrence, node)) {
             return true;
@@ -152,7 +152,7 @@ static void add_spared_leader(struct findings *findings, const struct run *run, 
         const struct fault_occurrence *it = cluster_occurrence(run->cluster, i);
         const struct fault_config *fault = &run->scenario->faults[it->fault];
         const bool isolates = fault->kind == FAULT_PARTITION && fault->form == PARTITION_ISOLATE;
-        if (!(isolates || fault_does(run, it, HARM_DOWN | HARM_PAUSE)) || !hits_system(it, system)) {
+        if (!(isolates || fault_does(run, it, HARM_DOWN | HARM_PAUSE)) || !occurrence_hits_system(it, system)) {
             continue;
         }
         const node_id leader = leader_at(run, index, it->start - 1);

@@ -138,7 +138,7 @@ void design_capacities_print(const struct design_capacities *designs) {
     table_print(&table, 2, stdout);
     printf("\nThe last three columns count the work of that node for each request of the whole load.\n");
     if (has_fits) {
-        printf("Two sets of processor costs were tried. Your software can differ severalfold:\n"
+        printf("The processor costs are estimates. Your software can differ severalfold:\n"
                "spacelike explain machine\n");
     }
     for (uint32_t i = 0; i < designs->count; i++) {
