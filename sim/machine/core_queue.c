@@ -2,7 +2,8 @@
  *
  * Most nodes have one line. A replicated store has a second line for requests, as real servers have threads for their
  * peers and for their clients. The lines take turns: one request, and then all other inputs that wait at that moment.
- * So a heartbeat waits for one request at most, and the protocol keeps up with the work that the requests cause. */
+ * So a heartbeat waits for one request at most, and the protocol keeps up with the work that the requests cause.
+ * Requests that take no time delay no heartbeat, so they stay in the first line. */
 #include "sim/machine/internal.h"
 
 #include <assert.h>
@@ -68,7 +69,7 @@ bool core_queue_has_room(const struct node *node, const struct input *input) {
 void core_queue_put(struct node *node, const struct input *input) {
     struct cores *cores = node->cores;
     struct input_line *line = &cores->waiting;
-    if (node->system->is_replicated && node->has_service && input_is_request(input)) {
+    if (node->takes_turns && input_is_request(input)) {
         line = &cores->requests;
         if (line->count == 0) {
             cores->turn_left = cores->waiting.count;

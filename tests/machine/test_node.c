@@ -437,6 +437,39 @@ START_TEST(a_cancelled_timer_that_waits_for_a_core_does_not_fire) {
 }
 END_TEST
 
+/* A replica is busy until 3 ms. Meanwhile two requests arrive, and then two pings of 2 ms each. */
+static void crowd_replica(sim_time request_takes) {
+    lab_prepare(&lab, 2, 2);
+    lab.systems[0].is_replicated = true;
+    lab.systems[0].service = dist_constant(2 * MS);
+    lab.systems[0].request_service = dist_constant(request_takes);
+    lab.systems[0].has_request_service = true;
+    lab_start(&lab, 1);
+    lab_ping(&lab, 0, 1, 0, 10);
+    lab_run(&lab, MS / 2);
+    lab_ask(&lab, 0, 1, 1);
+    lab_ask(&lab, 0, 1, 2);
+    lab_run(&lab, MS);
+    lab_ping(&lab, 0, 1, 1, 10);
+    lab_ping(&lab, 0, 1, 2, 10);
+    lab_run(&lab, SIM_SECOND);
+}
+
+START_TEST(peers_of_a_replica_wait_for_one_request_at_most) {
+    crowd_replica(MS);
+    ck_assert_int_eq(lab_when(&lab, SAW_REQUEST, 1, 1), 4 * MS);
+    ck_assert_int_eq(lab_when(&lab, SAW_PING, 1, 2), 8 * MS);
+    ck_assert_int_eq(lab_when(&lab, SAW_REQUEST, 1, 2), 9 * MS);
+}
+END_TEST
+
+START_TEST(peers_do_not_overtake_requests_that_take_no_time) {
+    crowd_replica(0);
+    ck_assert_int_eq(lab_when(&lab, SAW_REQUEST, 1, 2), 3 * MS);
+    ck_assert_int_eq(lab_when(&lab, SAW_PING, 1, 2), 7 * MS);
+}
+END_TEST
+
 START_TEST(a_full_queue_drops) {
     lab_prepare(&lab, 2, 0);
     lab.systems[0].service = dist_constant(10 * MS);
@@ -739,6 +772,8 @@ static Suite *make_suite(void) {
     tcase_add_test(tcase, several_cores_serve_side_by_side);
     tcase_add_test(tcase, each_kind_of_input_has_its_service);
     tcase_add_test(tcase, a_cancelled_timer_that_waits_for_a_core_does_not_fire);
+    tcase_add_test(tcase, peers_of_a_replica_wait_for_one_request_at_most);
+    tcase_add_test(tcase, peers_do_not_overtake_requests_that_take_no_time);
     tcase_add_test(tcase, a_full_queue_drops);
     tcase_add_test(tcase, a_full_queue_rejects_requests);
     tcase_add_test(tcase, a_slow_node_takes_longer_and_counts_what_it_stretched);
