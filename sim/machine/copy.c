@@ -103,17 +103,15 @@ static sim_time latest(sim_time a, sim_time b) {
     return a > b ? a : b;
 }
 
-static struct packet chunk_of(const struct cluster *cluster, node_id from, uint32_t type, uint32_t bytes) {
-    return (struct packet){
-        .from = from, .type = type, .encoded_bytes = bytes, .system = cluster->nodes[from].system_index};
-}
-
 /* Returns when the copy goes on. */
 static sim_time send_chunk(struct cluster *cluster, struct copy *copy) {
     struct node *sender = &cluster->nodes[copy->from], *receiver = &cluster->nodes[copy->order.to];
     const uint64_t left = bytes_left(cluster, copy), most = chunk_bytes_of(sender, &copy->order);
     const uint32_t bytes = (uint32_t)(left < most ? left : most);
-    const struct packet chunk = chunk_of(cluster, sender->id, sender->first_type + copy->order.type, bytes);
+    const struct packet chunk = {.from = sender->id,
+                                 .type = sender->first_type + copy->order.type,
+                                 .encoded_bytes = bytes,
+                                 .system = sender->system_index};
     struct traffic *traffic = &cluster->traffic[chunk.system];
     struct link *link = net_link(cluster, sender->id, receiver->id);
     struct path_config merged;
@@ -187,7 +185,10 @@ void copy_on_event(void *context, const struct event *event) {
         go_on_copying(cluster, copy);
         return;
     }
-    const struct packet chunk = chunk_of(cluster, from, event->small, (uint32_t)event->word);
+    const struct packet chunk = {.from = from,
+                                 .type = event->small,
+                                 .encoded_bytes = (uint32_t)event->word,
+                                 .system = cluster->nodes[from].system_index};
     net_count_arrival(cluster, &chunk, event->node);
     if (cluster->waiting_faults > 0) {
         faults_see_arrival(cluster, &chunk, event->node);
