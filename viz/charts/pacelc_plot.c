@@ -39,7 +39,7 @@ struct pacelc_spots pacelc_spots_of(const struct choice *choice) {
                 (struct point){slowest_median(choice, row, ACCESS_READ), slowest_median(choice, row, ACCESS_WRITE)};
         }
         if (row->runs > 0 && spots.period != NORMAL_PERIOD && fault->has_happened &&
-            !best_has_silent_region(choice, row, spots.period)) {
+            !best_lacks_requests(choice, row, spots.period)) {
             spots.in_fault[i] = (struct point){1 - fault->worst_region_failed, fmax(fault->stale, 0)};
         }
     }

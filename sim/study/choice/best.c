@@ -36,7 +36,7 @@ struct phrase best_ruling_words(const struct choice_row *row) {
     return phrase_of("%s", finding_kinds[ruling->kind].name);
 }
 
-bool best_has_silent_region(const struct choice *choice, const struct choice_row *row, uint32_t period) {
+static bool has_silent_region(const struct choice *choice, const struct choice_row *row, uint32_t period) {
     for (uint32_t region = 0; region < choice->setting.region_count; region++) {
         const struct row_cell *cells = row->periods[period].cells[region];
         if (!choice->setting.regions[region].is_foreign && isnan(cells[ACCESS_READ].failed) &&
@@ -47,8 +47,7 @@ bool best_has_silent_region(const struct choice *choice, const struct choice_row
     return false;
 }
 
-/* A region's reads can succeed where its writes would not. */
-static bool lacks_usual_requests(const struct choice *choice, const struct choice_row *row, uint32_t period) {
+bool best_lacks_requests(const struct choice *choice, const struct choice_row *row, uint32_t period) {
     for (uint32_t i = 0; i < choice->setting.region_count * ACCESS_COUNT && !choice->periods[period].is_phase; i++) {
         const uint32_t region = i / ACCESS_COUNT, access = i % ACCESS_COUNT;
         if (!choice->setting.regions[region].is_foreign && isnan(row->periods[period].cells[region][access].failed) &&
@@ -56,7 +55,7 @@ static bool lacks_usual_requests(const struct choice *choice, const struct choic
             return true;
         }
     }
-    return best_has_silent_region(choice, row, period);
+    return has_silent_region(choice, row, period);
 }
 
 /* It follows from the table, and not from the findings of single seeds. Only what is not simulated has no cell. */
@@ -143,7 +142,7 @@ static bool is_listed(const struct choice *choice, const struct choice_row *row,
     case BEST_DELIVERY:
         return best_is_asked(question, period) && has_least(choice, row, question, period);
     default:
-        return serves_those_who_ask(choice, row, period) && !lacks_usual_requests(choice, row, period);
+        return serves_those_who_ask(choice, row, period) && !best_lacks_requests(choice, row, period);
     }
 }
 
@@ -336,7 +335,7 @@ void best_put(const struct choice *choice, struct json_writer *json) {
 /* Whether a design would be listed for its service if each region had sent a request. */
 static bool may_serve_unseen(const struct choice *choice, uint32_t period) {
     for (const struct choice_row *row = choice->rows; row < choice->rows + choice->row_count; row++) {
-        if (!best_rules_out(row) && lacks_usual_requests(choice, row, period) &&
+        if (!best_rules_out(row) && best_lacks_requests(choice, row, period) &&
             serves_those_who_ask(choice, row, period)) {
             return true;
         }

@@ -25,8 +25,9 @@ bool best_is_asked(enum best_question question, uint32_t period);   /* fan-out i
 bool best_is_unknown(const struct choice *choice, uint32_t period); /* the run ends too soon, so no design is listed */
 struct phrase best_numbers(const struct choice *choice, uint64_t designs); /* "3 6 7", "all", "none" */
 
-/* If a region has sent no request, nothing shows that it is served. */
-bool best_has_silent_region(const struct choice *choice, const struct choice_row *row, uint32_t period);
+/* Whether a region has sent no request, or none of a kind that it usually sends. Then nothing shows that it is served,
+ * because its reads can succeed where its writes would not. */
+bool best_lacks_requests(const struct choice *choice, const struct choice_row *row, uint32_t period);
 bool best_rules_out(const struct choice_row *row);
 struct phrase best_ruling_words(const struct choice_row *row); /* why: "writes-lost", "linearizable fails"; or "" */
 /* The designs that serve most requests, and that no other one beats in reads and writes without a fault, and in this

@@ -175,11 +175,13 @@ START_TEST(its_marks_are_the_cells_of_the_table) {
 }
 END_TEST
 
-START_TEST(a_design_has_no_mark_in_a_fault_during_which_a_region_sent_nothing) {
+START_TEST(a_design_has_no_mark_in_a_fault_during_which_a_region_sent_no_write) {
     struct choice *choice = compare((struct case_text){"", three_regions, uniform, cut}, 1);
     struct row_cell *cells = choice->rows[0].periods[1].cells[2];
     ck_assert(!isnan(pacelc_spots_of(choice).in_fault[0].x));
-    cells[ACCESS_READ].failed = cells[ACCESS_WRITE].failed = (double)NAN;
+    cells[ACCESS_WRITE].failed = (double)NAN;
+    ck_assert(isnan(pacelc_spots_of(choice).in_fault[0].x));
+    cells[ACCESS_READ].failed = (double)NAN;
     ck_assert(isnan(pacelc_spots_of(choice).in_fault[0].x));
     choice_free(choice);
 }
@@ -378,7 +380,7 @@ static Suite *make_suite(void) {
     TCase *tests = tcase_create("plots");
     tcase_set_timeout(tests, 600);
     tcase_add_test(tests, its_marks_are_the_cells_of_the_table);
-    tcase_add_test(tests, a_design_has_no_mark_in_a_fault_during_which_a_region_sent_nothing);
+    tcase_add_test(tests, a_design_has_no_mark_in_a_fault_during_which_a_region_sent_no_write);
     tcase_add_test(tests, marks_have_numbers_where_their_names_cannot_fit);
     tcase_add_loop_test(tests, no_linearizable_design_is_too_fast_to_be_fresh, 0, 6);
     tcase_add_test(tests, limits_are_drawn_only_where_they_apply);
