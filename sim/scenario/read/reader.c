@@ -11,6 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 /* ---- Path ---- */
 
@@ -374,6 +375,30 @@ static bool is_misspelt(const struct object_type *type, const cJSON *item, const
     return false;
 }
 
+/* Reports a word in the place of a number, if other keys of the object take it: "r": "local_quorum". */
+static bool refuses_misplaced_choice(struct reader *reader, const struct object_type *type, const struct field *field,
+                                     const cJSON *item) {
+    if (field->type != FIELD_INTEGER || !cJSON_IsString(item)) {
+        return false;
+    }
+    struct text keys = {0};
+    for (const struct field *other = type->fields; other->name != NULL; other++) {
+        for (size_t i = 0; other->type == FIELD_CHOICE && other->choices[i] != NULL; i++) {
+            if (strcasecmp(other->choices[i], item->valuestring) == 0) {
+                text_add(&keys, "%s\"%s\"", keys.length > 0 ? " or " : "", other->name);
+            }
+        }
+    }
+    if (keys.length == 0) {
+        return false;
+    }
+    char expected[512];
+    reader_fail(reader, item, "found \"%s\"; expected %s. That word is a value of %s", item->valuestring,
+                field_expectation(field, expected, sizeof expected), keys.bytes);
+    text_free(&keys);
+    return true;
+}
+
 static void read_fields(struct reader *reader, const struct object_type *type, const cJSON *item, char *object) {
     for (const struct field *field = type->fields; field->name != NULL; field++) {
         const cJSON *child = json_get(item, field->name);
@@ -391,7 +416,9 @@ static void read_fields(struct reader *reader, const struct object_type *type, c
             reader_fail_extension(reader, child, "key", field->name);
         } else if (child != NULL && !is_later) {
             size_t mark = reader_enter(reader, field->name);
-            reader_field(reader, field, child, object);
+            if (!refuses_misplaced_choice(reader, type, field, child)) {
+                reader_field(reader, field, child, object);
+            }
             reader_leave(reader, mark);
         }
     }
