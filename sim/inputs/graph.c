@@ -18,7 +18,7 @@ struct side {
 };
 
 struct graph {
-    const struct graph_config *config;
+    struct graph_config config; /* a copy, because the first caller may have a short-lived copy of its scenario */
     uint32_t users;
     struct side followers, followees;
     uint32_t *given;             /* by user: the user's number in the given edges; NULL: the graph is generated */
@@ -61,19 +61,19 @@ const uint32_t *graph_followees(const struct graph *graph, uint64_t user, size_t
 }
 
 bool graph_is_active(const struct graph *graph, uint64_t user) {
-    struct draw draw = draw_at(hash_add(graph->config->seed, 2), user);
-    return graph->config->active >= 1 || draw_unit(&draw) < graph->config->active;
+    struct draw draw = draw_at(hash_add(graph->config.seed, 2), user);
+    return graph->config.active >= 1 || draw_unit(&draw) < graph->config.active;
 }
 
 const char *graph_name(const struct graph *graph, uint64_t user) {
-    bool has_name = graph->config->names != NULL && user >= 1 && user <= graph->users;
-    return has_name ? graph->config->names[graph->given[user - 1]] : NULL;
+    bool has_name = graph->config.names != NULL && user >= 1 && user <= graph->users;
+    return has_name ? graph->config.names[graph->given[user - 1]] : NULL;
 }
 
 /* ---- Posts from before the run, and rates ---- */
 
 uint32_t graph_old_posts(const struct graph *graph) {
-    return graph->config->old_posts;
+    return graph->config.old_posts;
 }
 
 /* As with the values that clients write, the digits tell both parts: user 17's post 3 is -4000000017. */
@@ -93,7 +93,7 @@ uint64_t graph_old_author(const struct graph *graph, int64_t value) {
 
 double graph_rate(const struct graph *graph, uint64_t user, enum operation_kind kind) {
     double rate = 0;
-    for (const struct graph_activity *it = graph->config->activities; it != NULL; it = it->next) {
+    for (const struct graph_activity *it = graph->config.activities; it != NULL; it = it->next) {
         if (it->kind == kind && user >= it->first && user - it->first < it->count) {
             rate += it->rate * maths_exp(-it->exponent * maths_log((double)(user - it->first + 1)));
         }
@@ -196,7 +196,7 @@ double graph_expected_edges(const struct graph_config *config) {
 }
 
 static void draw_counts(struct graph *graph, uint32_t *counts) {
-    const struct graph_config *config = graph->config;
+    const struct graph_config *config = &graph->config;
     const uint32_t others = graph->users - config->heavy_reader_count - 1;
     const uint32_t most = most_followers(config), celebrities = count_celebrities(config);
     for (uint32_t i = 0; i < graph->users; i++) {
@@ -219,10 +219,10 @@ static bool is_prime(uint32_t number) {
 /* The followers are start + i * step, modulo a prime. They are all different, each user is equally likely to be one,
  * and any two are independent (Carter and Wegman 1979). */
 static void draw_neighbours(struct graph *graph, uint32_t prime, uint32_t user, uint32_t *to, uint32_t count) {
-    struct draw draw = draw_at(hash_add(graph->config->seed, 1), user);
+    struct draw draw = draw_at(hash_add(graph->config.seed, 1), user);
     uint32_t at = (uint32_t)draw_below(&draw, prime), step = 1 + (uint32_t)draw_below(&draw, prime - 1);
     for (uint32_t found = 0; found < count; at = at >= prime - step ? at - (prime - step) : at + step) {
-        if (at < graph->users - graph->config->heavy_reader_count && at + 1 != user) {
+        if (at < graph->users - graph->config.heavy_reader_count && at + 1 != user) {
             to[found++] = at + 1;
         }
     }
@@ -232,8 +232,8 @@ static void draw_neighbours(struct graph *graph, uint32_t prime, uint32_t user, 
  * follow `user`, and lists them in `to`, unless that is NULL. */
 static uint32_t find_heavy_readers(const struct graph *graph, uint32_t user, uint32_t *to) {
     uint32_t count = 0;
-    for (uint32_t i = 0; i < graph->config->heavy_reader_count; i++) {
-        if (user > graph->config->heavy_readers[i]) {
+    for (uint32_t i = 0; i < graph->config.heavy_reader_count; i++) {
+        if (user > graph->config.heavy_readers[i]) {
             continue;
         }
         if (to != NULL) {
@@ -253,8 +253,8 @@ static void generate(struct graph *graph) {
     struct side *side = &graph->followers;
     side->from = memory_new((size_t)graph->users + 1, sizeof *side->from);
     uint32_t followed = 0; /* users that have a heavy reader */
-    for (uint32_t i = 0; i < graph->config->heavy_reader_count; i++) {
-        followed = graph->config->heavy_readers[i] > followed ? graph->config->heavy_readers[i] : followed;
+    for (uint32_t i = 0; i < graph->config.heavy_reader_count; i++) {
+        followed = graph->config.heavy_readers[i] > followed ? graph->config.heavy_readers[i] : followed;
     }
     for (uint32_t i = 0; i < graph->users; i++) {
         side->from[i + 1] = side->from[i] + counts[i] + (i < followed ? find_heavy_readers(graph, i + 1, NULL) : 0);
@@ -286,8 +286,8 @@ static void number_users(struct graph *graph, uint32_t *numbers) {
     for (uint32_t i = 0; i < graph->users; i++) {
         given[i].number = i;
     }
-    for (uint64_t i = 0; i < graph->config->edge_count; i++) {
-        given[graph->config->edges[i].followee].followers++;
+    for (uint64_t i = 0; i < graph->config.edge_count; i++) {
+        given[graph->config.edges[i].followee].followers++;
     }
     qsort(given, graph->users, sizeof *given, by_followers);
     graph->given = memory_new(graph->users, sizeof *graph->given);
@@ -299,7 +299,7 @@ static void number_users(struct graph *graph, uint32_t *numbers) {
 }
 
 static void take_edges(struct graph *graph) {
-    const struct graph_config *config = graph->config;
+    const struct graph_config *config = &graph->config;
     uint32_t *numbers = memory_new(graph->users, sizeof *numbers);
     number_users(graph, numbers);
     struct side *side = &graph->followers;
@@ -352,14 +352,14 @@ static uint64_t recipe_of(const struct graph_config *config) {
 
 static struct shared_edges *build_edges(const struct graph_config *config, uint64_t recipe) {
     struct shared_edges *shared = memory_new(1, sizeof *shared);
-    *shared = (struct shared_edges){recipe, 1, {.config = config, .users = config->users, .shared = shared}};
+    *shared = (struct shared_edges){recipe, 1, {.config = *config, .users = config->users, .shared = shared}};
     if (config->edges != NULL) {
         take_edges(&shared->graph);
     } else {
         generate(&shared->graph);
     }
     make_followees(&shared->graph);
-    shared->graph.config = NULL;
+    shared->graph.config = (struct graph_config){0};
     return shared;
 }
 
@@ -390,7 +390,7 @@ const struct graph *graph_of(const struct graph_config *config) {
     kept->references++;
     struct graph *graph = memory_new(1, sizeof *graph);
     *graph = kept->graph;
-    graph->config = config;
+    graph->config = *config;
     *config->built = graph;
     return graph;
 }

@@ -155,6 +155,17 @@ START_TEST(scenarios_with_the_same_edges_share_them_and_keep_their_own_settings)
 }
 END_TEST
 
+START_TEST(a_graph_outlives_the_copy_of_the_settings_that_built_it) {
+    struct graph_config config = usual(300);
+    config.old_posts = 3;
+    struct graph_config copy = config;
+    graph_of(&copy);
+    memset(&copy, 0, sizeof copy);
+    ck_assert_uint_eq(graph_old_posts(graph_of(&config)), 3);
+    graph_drop(&config);
+}
+END_TEST
+
 START_TEST(each_setting_of_the_edges_gives_other_edges) {
     static const uint32_t hundred[] = {100};
     struct graph *built_other = NULL;
@@ -184,6 +195,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_share_of_the_users_is_active);
     tcase_add_test(tests, given_edges_keep_their_names);
     tcase_add_test(tests, scenarios_with_the_same_edges_share_them_and_keep_their_own_settings);
+    tcase_add_test(tests, a_graph_outlives_the_copy_of_the_settings_that_built_it);
     tcase_add_loop_test(tests, each_setting_of_the_edges_gives_other_edges, 0, 9);
     Suite *suite = suite_create("who follows whom");
     suite_add_tcase(suite, tests);
