@@ -13,7 +13,7 @@ static void add_group(const struct finding_group *group, bool goes_on, const cha
     const struct finding_description *kind = &finding_kinds[group->finding.kind];
     struct text words = {0};
     if (goes_on) {
-        text_add(out, "<br>\n");
+        text_add(out, "<br/>\n");
     } else {
         text_add(out, "<li><b>%s</b> <code title=\"", finding_level_names[group->finding.level]);
         page_text(out, kind->meaning);
