@@ -53,7 +53,7 @@ def run_without(run, period):
 @rule(rf"at {TIME}, {FAULT}, so {COUNT} requests wait")
 def open_requests(run, time, who, what, count):
     """The window reads its counters some times a second, and rounds the time down."""
-    at = shown_range(time)[0]
+    at = sum(shown_range(time)) / 2 - 0.05  # "14 s" stands for 14.0 s
     counts = [sum(it.start <= at + step / 100 < it.end for it in run.operations) for step in range(-20, 30)]
     return period_of(run, who, what) != (0, 0) and shows(count, *counts)
 
@@ -88,6 +88,14 @@ def few_failures(run, by_time, share):
 @rule(rf"{COUNT} requests? waits? until a partition heals")
 def held(run, count):
     return shown_range(count)[0] <= sum(it.ok and it.start < run.cut.end <= it.end for it in run.operations)
+
+
+@rule(rf"{COUNT} requests? waits? during a fault")
+def short_waits(run, count):
+    """They succeed, but are slower than every request before the first fault."""
+    usual = max(it.end - it.start for it in run.operations if run.warmup <= it.start and it.end < run.faults[0].start)
+    slow = [it for it in run.operations if it.ok and it.end - it.start > usual and it.end > run.faults[0].start]
+    return shows(count, sum(it.end - it.start > usual + 1 for it in slow), len(slow))
 
 
 @rule(r"once it has started, every request succeeds")
@@ -162,11 +170,11 @@ def check_omissions(run, text, is_green):
         yield f"it is not about the first finding, {first_finding(run)}"
     if is_green and stale(run.within(run.whole)) > 0:
         yield "it is green in spite of stale reads"
-    for fault in run.faults:
+    for fault, told in zip(run.faults, run.summary["faults"]):
         period = (fault.start, fault.end)
         is_alone = all(other is fault or other.end <= fault.start or other.start >= fault.end for other in run.faults)
         fails = run.failed(period) > 0.1 and any(not it.ok for it in run.within(period))
-        is_named = re.search("cut off" if fault.kind == "partition" else "crashes|is down", text)
+        is_named = re.search("cut off" if fault.kind == "partition" else "crashes|is down", text) or f'the fault "{told["name"]}"' in text
         if fails and is_alone and not is_named and is_to_blame(run, fault, period):
             yield f"it hides the failures of the {fault.kind}"
         if is_green and run.failed(period) + run.waiting(period) > 0.1:
