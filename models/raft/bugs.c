@@ -76,9 +76,9 @@ void rf_bug_drop_after_snapshot(struct node *node, struct raft *raft, uint64_t i
     }
 }
 
-/* R09 may have dropped applied entries, which then cannot be trimmed. */
+/* A bug such as R05 or R09 may have dropped applied entries, which then cannot be trimmed. */
 void rf_bug_trim_dropped_entries(const struct node *node, const struct raft *raft, uint64_t *index) {
-    if (rf_has_bug(node, RF_BUG_R09) && *index > rf_last_index(raft)) {
+    if (!rf_has_bug(node, RF_BUG_NONE) && *index > rf_last_index(raft)) {
         *index = rf_last_index(raft);
     }
 }

@@ -76,6 +76,7 @@ void rf_log_trim(struct node *node, struct raft *raft, uint64_t index) {
     /* Dissertation 5.1: entries are dropped only when the snapshot is on disk. */
     rf_assert_unless(node, RF_BUG_R30, (!raft->is_save_due && node_disk_done(node, raft->snapshot_ticket)));
     rf_bug_trim_dropped_entries(node, raft, &index);
+    assert(index <= rf_last_index(raft));
     if (index >= raft->log.first) {
         raft->base_term = rf_term_at(raft, index);
         raft->base_ticket = rf_ticket_at(raft, index);
