@@ -114,6 +114,9 @@ struct comparing {
 
 static void take_comparison(void *context, const char *name, enum exit_status status, const char *lines,
                             double wall_s) {
+    if (status == EXIT_INPUT && stop_signal() != 0) { /* the signal may have interrupted the reading */
+        return;
+    }
     struct comparing *comparing = context;
     const struct path_list *files = &comparing->test->files;
     const char *setting = strstr(name, " " DESIGN_SETTING), *path = comparing->file;
