@@ -300,6 +300,15 @@ static bool forgives_follower(const struct scenario *scenario, const cJSON *root
     return false;
 }
 
+static bool transfers_libraft(const struct scenario *scenario, const cJSON *root) {
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
+        if (scenario->faults[i].kind == FAULT_TRANSFER_LEADER) {
+            return has_system(scenario, root, "libraft", NULL);
+        }
+    }
+    return false;
+}
+
 /* ---- The table ---- */
 
 const struct correction corrections[] = {
@@ -522,6 +531,12 @@ const struct correction corrections[] = {
      .now = "has clients that fail over by distance, and not by the order of `placement`",
      .touches = has_placed_clients,
      .undone_by = "`\"by_distance\": false`"},
+    {.revision = 7,
+     .name = "second-vote",
+     .file = "has `libraft`, and hands over its leadership",
+     .now = "is shielded from the library's second vote in a term",
+     .touches = transfers_libraft,
+     .figures = FIGURES_OF_FAULTS | FIGURES_OF_ELECTIONS},
 };
 const uint32_t correction_count = sizeof corrections / sizeof corrections[0];
 static_assert(sizeof corrections / sizeof corrections[0] <= 64, "a set of corrections has a bit for each row");

@@ -181,6 +181,16 @@ static void keep_to_what_is_checked(struct libraft *lr, struct raft_append_entri
     }
 }
 
+/* A former leader votes for its chosen successor, even if it has voted for another candidate in that term. So both can
+ * win. The model drops such a request, as the network might. */
+static bool would_get_second_vote(const struct libraft *lr, const struct raft_request_vote *vote) {
+    const struct raft *raft = &lr->raft;
+    if (vote->pre_vote || raft->transfer == NULL || raft->transfer->id != vote->candidate_id) {
+        return false;
+    }
+    return vote->term == raft->current_term && raft->voted_for != 0 && raft->voted_for != vote->candidate_id;
+}
+
 void lr_on_message(struct libraft *lr, const struct message *message) {
     const uint64_t *words = message->body;
     char address[LR_ADDRESS_BYTES];
@@ -204,6 +214,9 @@ void lr_on_message(struct libraft *lr, const struct message *message) {
                                                        .last_log_term = words[3],
                                                        .disrupt_leader = words[4] != 0,
                                                        .pre_vote = words[5] != 0};
+        if (would_get_second_vote(lr, &read.request_vote) && !lr_has_bug(lr->node, LR_BUG_AS_RELEASED)) {
+            return;
+        }
         break;
     case LR_VOTE_RESULT:
         read.request_vote_result = (struct raft_request_vote_result){
