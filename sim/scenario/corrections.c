@@ -300,6 +300,15 @@ static bool forgives_follower(const struct scenario *scenario, const cJSON *root
     return false;
 }
 
+static bool has_faults_and_data(const struct scenario *scenario, const cJSON *root) {
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        if (scenario->systems[i].existing_count > 0) {
+            return has_faults(scenario, root);
+        }
+    }
+    return false;
+}
+
 static bool transfers_libraft(const struct scenario *scenario, const cJSON *root) {
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
         if (scenario->faults[i].kind == FAULT_TRANSFER_LEADER) {
@@ -449,6 +458,13 @@ const struct correction corrections[] = {
      .name = "follower-backlog",
      .file = "has a leader that takes writes faster than any follower gets them",
      .now = "gets the finding `backlog-grows`, and a lower capacity"},
+    {.revision = 7,
+     .name = "slow-refill",
+     .file = "has `existing_keys`, and empties nodes faster than they can get them again",
+     .now = "gets the finding `copies-destroyed`",
+     .touches = has_faults_and_data,
+     .figures = FIGURES_OF_WARNINGS,
+     .only = "copies-destroyed"},
     {.revision = 7,
      .name = "tcp-holes",
      .file = "states TCP, and has loss or faults of links",
