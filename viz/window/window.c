@@ -55,7 +55,7 @@ static bool make_window(struct screen *screen, struct text *error) {
     /* SDL's defaults suit games. The environment can still override these. */
     SDL_SetHint(SDL_HINT_VIDEO_ALLOW_SCREENSAVER, "1");
     SDL_SetHint(SDL_HINT_VIDEO_X11_NET_WM_BYPASS_COMPOSITOR, "0");
-    /* Otherwise SDL drops each click that it reads together with the focus, even if a busy window got that long ago. */
+    /* Otherwise SDL drops a click that it reads together with the focus. A busy window reads both at once. */
     SDL_SetHint(SDL_HINT_MOUSE_FOCUS_CLICKTHROUGH, "1");
     if (SDL_Init(SDL_INIT_VIDEO) != 0) {
         return fail(error, SDL_GetError());
