@@ -21,6 +21,8 @@ const struct model_field px_command_fields[] = {
 static const struct model_field prepare_fields[] = {
     TERM_FIELD(struct px_prepare, ballot),
     FIELD_AS(struct px_prepare, released, .is_optional = true),
+    FIELD_AS(struct px_prepare, from, .is_optional = true),
+    FIELD_AS(struct px_prepare, is_reminder, .form = FORM_FLAG, .label = "reminder", .is_optional = true),
     {0},
 };
 
@@ -34,6 +36,8 @@ static const struct model_field report_fields[] = {
 static const struct model_field promise_fields[] = {
     TERM_FIELD(struct px_promise, ballot),
     FIELD(struct px_promise, decided),
+    FIELD_AS(struct px_promise, from, .is_optional = true),
+    FIELD_AS(struct px_promise, rest, .is_optional = true),
     TAIL_FIELD(struct px_promise, reports, count, .form = FORM_STRUCT, .fields = report_fields),
     {0},
 };

@@ -38,7 +38,9 @@ struct px_command {
 
 struct px_prepare { /* phase 1a, for all slots at once */
     uint64_t ballot;
-    uint64_t released; /* the leader of this ballot has stepped down, so its lease is over; 0: none */
+    uint64_t released;    /* the leader of this ballot has stepped down, so its lease is over; 0: none */
+    uint64_t from;        /* the candidate asks again, and has the reports before this slot; 0: its first request */
+    uint64_t is_reminder; /* it wants no reply, only that the acceptor goes on waiting */
 };
 
 struct px_hand_over {
@@ -54,8 +56,10 @@ struct px_report { /* an accepted command */
 struct px_promise { /* phase 1b */
     uint64_t ballot;
     uint64_t decided; /* the acceptor knows that all slots up to this one are decided, and has their commands */
+    uint64_t from;    /* as in the request */
+    uint64_t rest;    /* the reports from this slot on did not fit, and have to be asked for; 0: there are none */
     uint64_t count;
-    struct px_report reports[]; /* reports for the slots after `decided` */
+    struct px_report reports[]; /* for the slots after `decided` */
 };
 
 struct px_accept { /* phase 2a for consecutive slots; a heartbeat if it has no slots */

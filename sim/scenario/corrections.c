@@ -345,6 +345,15 @@ static bool has_small_first_quorum(const struct scenario *scenario, const cJSON 
     return false;
 }
 
+static bool has_paxos_and_bandwidth(const struct scenario *scenario, const cJSON *root) {
+    for (const struct system_config *it = scenario->systems; it < scenario->systems + scenario->system_count; it++) {
+        if (text_is_same(it->model->name, "paxos")) {
+            return has_bandwidth(scenario, root);
+        }
+    }
+    return false;
+}
+
 static bool transfers_libraft(const struct scenario *scenario, const cJSON *root) {
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
         if (scenario->faults[i].kind == FAULT_TRANSFER_LEADER) {
@@ -781,6 +790,12 @@ const struct correction corrections[] = {
      .now = "gets 3 replicas in different zones, and not one on each node",
      .touches = fills_replicas_in_zones,
      .undone_by = "a stated `n` and `placement` in `params`"},
+    {.revision = 8,
+     .name = "long-promises",
+     .file = "has `paxos` and a `bandwidth`",
+     .now = "sends a long promise in parts, so that elections end",
+     .touches = has_paxos_and_bandwidth,
+     .figures = FIGURES_OF_FAULTS | FIGURES_OF_ELECTIONS},
 };
 const uint32_t correction_count = sizeof corrections / sizeof corrections[0];
 static_assert(sizeof corrections / sizeof corrections[0] <= 64, "a set of corrections has a bit for each row");
