@@ -1,6 +1,10 @@
 /* Applying committed entries to the state machine, in the order of the log, each once (Raft 5.3; dissertation 6.3). */
 #include "models/raft/raft.h"
 
+#include "models/raft/expiry.h"
+#include "models/raft/products/products.h"
+#include "models/raft/reads.h"
+
 #include <assert.h>
 
 static struct reply apply(struct node *node, struct raft *raft, const struct rf_entry *entry) {
@@ -25,7 +29,7 @@ static struct reply apply(struct node *node, struct raft *raft, const struct rf_
     if (count == 0) {
         rf_on_change(node, raft, entry->key);
     }
-    const bool may_reply = raft->role == RF_LEADER || raft->proposals.waiting.count > 0;
+    const bool may_reply = raft->role == RF_LEADER || rf_has_proposals(raft);
     uint32_t version = may_reply ? stored_get(&raft->store, entry->key).version : 0;
     return (struct reply){.status = REPLY_OK, .value = result, .version = version};
 }
@@ -61,12 +65,10 @@ static struct reply apply_operation(struct node *node, struct raft *raft, const 
 
 void rf_apply_committed(struct node *node, struct raft *raft) {
     uint64_t every = (uint64_t)rf_params(node)->snapshot_every;
-    rf_hand_on_entries(node, raft);
-    while (raft->save_syncs == 0 && raft->applied_index < raft->turn.last_to_apply &&
-           raft->applied_index < rf_last_index(raft)) {
+    const uint64_t last = rf_params(node)->heartbeats_wait ? rf_hand_on_entries(node, raft) : raft->commit_index;
+    while (!rf_is_saving(raft) && raft->applied_index < last && raft->applied_index < rf_last_index(raft)) {
         uint64_t index = ++raft->applied_index;
-        assert(node_disk_done(node, raft->save_ticket) ||
-               raft->role == RF_HALTED); /* a commit of the database holds the lock */
+        assert(rf_has_synced_save(node, raft) || raft->role == RF_HALTED); /* the database holds the lock */
         rf_assert_sound(node, !rf_params(node)->heartbeats_wait || node_disk_done(node, rf_ticket_at(raft, index)));
         const struct rf_entry *entry = rf_entry_at(raft, index);
         uint64_t hash = rf_entry_hash(entry);
@@ -77,7 +79,7 @@ void rf_apply_committed(struct node *node, struct raft *raft) {
             if (raft->role == RF_LEADER) {
                 rf_answer_applied(node, raft, index, reply);
             }
-            if (raft->proposals.waiting.count > 0) {
+            if (rf_has_proposals(raft)) {
                 rf_answer_proposals(node, raft, entry, reply);
             }
         }

@@ -1,6 +1,8 @@
 /* The commit index: the leader's rule for advancing it, and what follows from it at every node. */
 #include "models/raft/raft.h"
 
+#include "models/raft/reads.h"
+
 #include <assert.h>
 
 /* Raft 5.4.2: only an entry of the leader's own term is committed by counting replicas; earlier entries are committed

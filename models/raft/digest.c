@@ -4,6 +4,9 @@
  * staleness. */
 #include "models/raft/raft.h"
 
+#include "models/raft/products/products.h"
+#include "models/raft/views.h"
+
 /* Heartbeat rounds only serve to confirm reads, so they matter only if reads use them. */
 static bool counts_rounds(const struct node *node) {
     const struct rf_params *params = rf_params(node);
@@ -95,7 +98,7 @@ static uint64_t digest_retries(const struct rf_retries *retries) {
 
 static uint64_t digest_peer(const struct node *node, const struct rf_peer *peer, bool has_reads) {
     uint64_t hash = probe_hash(peer->marks[RF_MARK_MATCH], has_reads ? peer->marks[RF_MARK_ROUND] : 0);
-    hash = probe_hash(probe_hash(hash, peer->next_index), peer->is_probing);
+    hash = probe_hash(probe_hash(hash, peer->next_index), rf_peer_is_probing(peer));
     hash = probe_hash(hash, rf_announces_commits(node) ? peer->told_commit : 0);
     for (uint32_t i = 0; i < peer->in_flight_count; i++) {
         const struct rf_sent *sent = &peer->in_flight[(peer->in_flight_head + i) % (uint32_t)rf_params(node)->pipeline];
@@ -149,7 +152,5 @@ bool rf_digest(const struct node *node, const void *state, const struct message 
     *hash = probe_hash(*hash, leads ? digest_leader(node, raft) : stands ? raft->ballot.granted : 0);
     return raft->watches.count == 0 && (leads || raft->reads.count == 0) && raft->snapshot == NULL &&
            raft->change.joining == 0 && !raft->is_transferring && !raft->is_newcomer && !raft->is_asking &&
-           rf_params(node)->save_every == 0 && !rf_params(node)->polls_leader && rf_params(node)->announce_after == 0 &&
-           raft->proposals.waiting.count == 0 && raft->loop.reads.count == 0 && !raft->is_dismissed &&
-           !has_special_nodes(rf_params(node));
+           rf_products_fit_digest(node, raft) && !has_special_nodes(rf_params(node));
 }

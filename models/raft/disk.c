@@ -9,6 +9,8 @@
  * before it. A disk that loses acknowledged data looks the same, and Raft does not claim to survive one. */
 #include "models/raft/raft.h"
 
+#include "models/raft/products/products.h"
+
 #include <assert.h>
 
 void rf_recover_from_disk(struct node *node, struct raft *raft) {

@@ -5,6 +5,8 @@
  * different version from the one that the client knows. Any node that serves reads keeps watches. */
 #include "models/raft/raft.h"
 
+#include "models/raft/expiry.h"
+
 #include <assert.h>
 
 static void arm(struct node *node, sim_time wait) {

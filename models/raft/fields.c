@@ -2,6 +2,8 @@
 #include "models/consensus/fields.h"
 #include "models/raft/raft.h"
 
+#include "models/raft/views.h"
+
 static bool is_operation(const void *entry) {
     return ((const struct rf_entry *)entry)->type == RF_ENTRY_OPERATION;
 }

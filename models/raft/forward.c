@@ -6,6 +6,9 @@
  * when a heartbeat arrives, the follower sends it again, to the current leader. */
 #include "models/raft/raft.h"
 
+#include "models/raft/products/products.h"
+#include "models/raft/reads.h"
+
 #include <assert.h>
 
 static const uint64_t not_known = UINT64_MAX; /* index of a read whose request to the leader is unanswered */

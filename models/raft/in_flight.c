@@ -8,6 +8,8 @@
  * TCP does (RFC 6298, 5.5). */
 #include "models/raft/raft.h"
 
+#include "models/raft/reads.h"
+
 #include <assert.h>
 
 enum { PACKET_BYTES = 1500 }; /* size of an Ethernet packet */

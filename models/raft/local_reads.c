@@ -2,6 +2,9 @@
  * models/consensus; this file tells them what Raft knows. */
 #include "models/raft/raft.h"
 
+#include "models/raft/reads.h"
+#include "models/raft/transfer.h"
+
 #include <assert.h>
 
 void rf_begin_local_reads(struct node *node, struct raft *raft) {

@@ -4,6 +4,9 @@
  * Changes do not overlap: the next one begins when the entry of the previous one is committed. */
 #include "models/raft/raft.h"
 
+#include "models/raft/products/products.h"
+#include "models/raft/reads.h"
+
 #include <assert.h>
 
 enum { MOST_ROUNDS = 10 };          /* maximum rounds of catching up (dissertation 4.2.1) */
@@ -157,22 +160,6 @@ static bool may_change(const struct node *node, const struct raft *raft) {
     return is_allowed;
 }
 
-/* etcd's strict-reconfig-check (mayAddMember and mayRemoveMember in etcdserver/server.go). A silent member may always
- * be removed. */
-static bool is_too_risky(const struct node *node, const struct raft *raft, enum admin_kind kind, uint64_t targets) {
-    const uint64_t voters = raft->members.voters, staying = voters & ~targets;
-    uint64_t active = UINT64_C(1) << raft->self;
-    for (uint32_t i = 0; i < raft->peer_count; i++) {
-        const sim_time silence = node_monotonic(node) - (sim_time)raft->peers[i].marks[RF_MARK_HEARD];
-        active |= (uint64_t)(silence <= rf_params(node)->election_timeout[1]) << i;
-    }
-    if (kind != ADMIN_MEMBER_REMOVE) {
-        return (targets & ~(voters | raft->members.learners)) != 0 && (voters & ~active) != 0;
-    }
-    return (targets & voters & active) != 0 &&
-           2 * __builtin_popcountll(staying & active) <= __builtin_popcountll(staying);
-}
-
 /* Dissertation 4.2.1: learners have no vote, so no commit waits for them, and any number may join at once. */
 static enum admin_answer add_learners(struct node *node, struct raft *raft, uint64_t learners) {
     if (learners == 0) {
@@ -196,7 +183,7 @@ enum admin_answer rf_change_members(struct node *node, struct raft *raft, const 
     bool is_single = rf_params(node)->membership == RF_SINGLE;
     struct rf_members members = raft->members;
     uint64_t targets = set_of(node, request);
-    if (rf_params(node)->strict_reconfig && is_too_risky(node, raft, request->kind, targets)) {
+    if (rf_params(node)->strict_reconfig && rf_is_too_risky(node, raft, request->kind, targets)) {
         return ADMIN_REFUSED;
     }
     if (request->kind == ADMIN_LEARNER_ADD) {

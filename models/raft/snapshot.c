@@ -7,6 +7,8 @@
  * snapshot is durable. A few entries before it stay in memory, for followers that lag only a little. */
 #include "models/raft/raft.h"
 
+#include "models/raft/reads.h"
+
 #include <assert.h>
 #include <string.h>
 
@@ -88,8 +90,9 @@ static uint64_t trim_limit(struct node *node, const struct raft *raft) {
     }
     for (uint32_t i = 0; i < raft->peer_count; i++) {
         const struct rf_peer *peer = &raft->peers[i];
-        const uint64_t needed = peer->shipped != NULL ? peer->shipped->position.index : peer->marks[RF_MARK_MATCH];
-        if ((peer->shipped != NULL || peer->holds_log) && rf_is_responsive(node, peer) && limit > needed) {
+        const bool gets_snapshot = peer->state == RF_PEER_GETS_SNAPSHOT;
+        const uint64_t needed = gets_snapshot ? peer->shipment.snapshot->position.index : peer->marks[RF_MARK_MATCH];
+        if ((gets_snapshot || peer->holds_log) && rf_is_responsive(node, peer) && limit > needed) {
             node_reached(node, "a leader keeps old entries for a copy");
             limit = needed;
         }

@@ -28,8 +28,6 @@ struct rf_snapshot {
                              lived_since */
 };
 
-struct rf_peer;
-
 void rf_take_snapshot(struct node *node, struct raft *raft);
 void rf_recover_snapshot(struct node *node, struct raft *raft);
 void rf_snapshot_progress(struct node *node, struct raft *raft);                            /* after a sync */
@@ -50,13 +48,10 @@ bool rf_is_sound(const struct rf_snapshot *snapshot);
 uint64_t rf_state_hash(const struct raft *raft); /* independent of the order in its tables */
 
 /* ---- snapshot_send.c, snapshot_receive.c: InstallSnapshot, the leader's side and the follower's ---- */
-bool rf_needs_snapshot(const struct raft *raft, const struct rf_peer *peer);
 /* Begins a transfer, completes it, or sends its last message again. */
 void rf_ship_snapshot(struct node *node, struct raft *raft, uint32_t to);
 void rf_end_shipping(struct node *node, struct raft *raft, uint32_t to);
 void rf_note_empty_log(struct node *node, struct raft *raft, uint32_t to); /* a new member then needs a copy first */
-bool rf_is_responsive(const struct node *node, const struct rf_peer *peer);
-void rf_note_boot(struct node *node, struct rf_peer *peer, sim_time booted_at);
 void rf_on_install_reply(struct node *node, struct raft *raft, const struct message *message);
 void rf_on_install(struct node *node, struct raft *raft, const struct message *message);
 /* Called once the snapshot has been handed to the disk. */

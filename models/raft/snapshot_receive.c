@@ -1,6 +1,8 @@
 /* InstallSnapshot, the follower's side (Raft 7, figure 13). */
 #include "models/raft/raft.h"
 
+#include "models/raft/products/products.h"
+
 #include <assert.h>
 
 static void send_reply(struct node *node, const struct raft *raft, node_id to, disk_ticket ticket,
@@ -31,7 +33,7 @@ static void install(struct node *node, struct raft *raft, struct rf_snapshot *sn
     if (raft->is_save_due || raft->is_trim_due) {
         node_reached(node, "a snapshot arrives while another is being written");
     }
-    if (raft->save_syncs > 0) {
+    if (rf_is_saving(raft)) {
         node_reached(node, "a snapshot arrives during a commit of the database");
     }
     uint64_t covered = raft->snapshot ? raft->snapshot->position.index : 0;

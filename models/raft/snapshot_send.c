@@ -8,23 +8,13 @@
  * The scenario's existing data is older than the log. So an empty node needs a copy of it even without a snapshot. */
 #include "models/raft/raft.h"
 
+#include "models/raft/transfer.h"
+
 #include <assert.h>
 #include <string.h>
 
-bool rf_needs_snapshot(const struct raft *raft, const struct rf_peer *peer) {
-    return peer->shipped != NULL || peer->awaits_data || peer->next_index < raft->log.first;
-}
-
-bool rf_is_responsive(const struct node *node, const struct rf_peer *peer) {
-    const sim_time silence = node_monotonic(node) - (sim_time)peer->marks[RF_MARK_HEARD];
-    return silence < 2 * rf_params(node)->election_timeout[1];
-}
-
 void rf_end_shipping(struct node *node, struct raft *raft, uint32_t to) {
-    struct rf_peer *peer = &raft->peers[to];
-    rf_release_snapshot(node, peer->shipped);
-    peer->shipped = NULL;
-    peer->awaits_data = false;
+    rf_peer_end_copy(node, &raft->peers[to]);
     node_copy_end(node, node_peer(node, to));
 }
 
@@ -55,7 +45,11 @@ static bool was_always_member(const struct raft *raft, uint32_t index) {
 }
 
 static void copy_existing_data(struct node *node, struct raft *raft, uint32_t to) {
-    raft->peers[to].awaits_data = copy_to(node, raft, to, 0, node_existing_bytes(node, NULL, 0, 0)) == COPY_RUNS;
+    if (copy_to(node, raft, to, 0, node_existing_bytes(node, NULL, 0, 0)) == COPY_RUNS) {
+        rf_peer_begin_data(&raft->peers[to]);
+    } else {
+        rf_peer_end_copy(node, &raft->peers[to]);
+    }
 }
 
 void rf_note_empty_log(struct node *node, struct raft *raft, uint32_t to) {
@@ -73,77 +67,62 @@ void rf_note_empty_log(struct node *node, struct raft *raft, uint32_t to) {
 /* As everywhere on the wire, values count with their nominal size. */
 static void begin_shipping(struct node *node, struct raft *raft, uint32_t to) {
     struct rf_peer *peer = &raft->peers[to];
-    if (peer->awaits_data) {
+    if (peer->state == RF_PEER_GETS_DATA) {
         node_reached(node, "a snapshot replaces the copy of the existing data");
     }
-    if (peer->shipped != NULL) {
+    if (peer->state == RF_PEER_GETS_SNAPSHOT) {
         node_reached(node, "a newer snapshot replaces a stuck copy");
     }
     rf_end_shipping(node, raft, to);
-    peer->shipped = raft->snapshot;
-    peer->shipped->references++;
-    peer->shipped_bytes =
-        rf_image_bytes(peer->shipped) + peer->shipped->value_bytes + rf_existing_bytes(node, peer->shipped);
-    peer->install_sent_at = SIM_NEVER;
-    peer->in_flight_count = 0;
+    struct rf_snapshot *snapshot = raft->snapshot;
+    rf_peer_begin_snapshot(peer, snapshot,
+                           rf_image_bytes(snapshot) + snapshot->value_bytes + rf_existing_bytes(node, snapshot));
 }
 
 static void send_install(struct node *node, struct raft *raft, uint32_t to, bool is_copied) {
-    struct rf_peer *peer = &raft->peers[to];
-    const size_t bytes = (size_t)rf_image_bytes(peer->shipped);
-    const uint64_t on_wire = is_copied ? 0 : peer->shipped_bytes;
+    struct rf_shipment *shipment = &raft->peers[to].shipment;
+    const size_t bytes = (size_t)rf_image_bytes(shipment->snapshot);
+    const uint64_t on_wire = is_copied ? 0 : shipment->bytes;
     assert(on_wire <= (uint64_t)rf_params(node)->snapshot_chunk);
     struct rf_install *install = node_alloc(node, sizeof *install + bytes);
     *install = (struct rf_install){.term = raft->ballot.term,
-                                   .snapshot_index = peer->shipped->position.index,
+                                   .snapshot_index = shipment->snapshot->position.index,
                                    .is_copied = is_copied,
                                    .image_bytes = bytes};
-    memcpy(install->image, &peer->shipped->position, bytes);
+    memcpy(install->image, &shipment->snapshot->position, bytes);
     rf_send(node, raft, node_peer(node, to),
             (struct outgoing){.type = RF_INSTALL,
                               .encoded_bytes = (uint32_t)(RF_HEADER_BYTES + 6 * RF_NUMBER_BYTES + on_wire),
                               .body = install,
                               .body_bytes = sizeof *install + bytes});
     node_free(node, install);
-    peer->install_sent_at = node_monotonic(node);
+    shipment->install_sent_at = node_monotonic(node);
 }
 
 void rf_ship_snapshot(struct node *node, struct raft *raft, uint32_t to) {
     struct rf_peer *peer = &raft->peers[to];
-    assert(!peer->awaits_data || peer->shipped == NULL); /* a snapshot has the existing data too */
-    if (peer->awaits_data && raft->log.first == 1) {
+    const struct rf_shipment *shipment = &peer->shipment;
+    if (peer->state == RF_PEER_GETS_DATA && raft->log.first == 1) {
         copy_existing_data(node, raft, to);
         return;
     }
     if (raft->snapshot == NULL) {
         return; /* the log is trimmed but there is no snapshot, so the disk must have lost it */
     }
-    const bool is_stuck = peer->install_sent_at == SIM_NEVER && !rf_is_responsive(node, peer);
-    if (peer->shipped == NULL || (is_stuck && peer->shipped != raft->snapshot)) {
+    const bool is_stuck = shipment->install_sent_at == SIM_NEVER && !rf_is_responsive(node, peer);
+    if (peer->state != RF_PEER_GETS_SNAPSHOT || (is_stuck && shipment->snapshot != raft->snapshot)) {
         begin_shipping(node, raft, to);
     }
-    const enum copy_state state = copy_to(node, raft, to, peer->shipped->position.index, peer->shipped_bytes);
+    const enum copy_state state = copy_to(node, raft, to, shipment->snapshot->position.index, shipment->bytes);
     if (state == COPY_RUNS) {
-        peer->install_sent_at = SIM_NEVER;
-    } else if (peer->install_sent_at == SIM_NEVER) {
+        peer->shipment.install_sent_at = SIM_NEVER;
+    } else if (shipment->install_sent_at == SIM_NEVER) {
         send_install(node, raft, to, state == COPY_IS_DONE);
-    } else if (node_monotonic(node) - peer->install_sent_at >= peer->retransmit_timeout) {
+    } else if (node_monotonic(node) - shipment->install_sent_at >= peer->retransmit_timeout) {
         /* A follower that replies may still be writing the snapshot. */
-        bool is_alive = (sim_time)peer->marks[RF_MARK_HEARD] > peer->install_sent_at;
+        bool is_alive = (sim_time)peer->marks[RF_MARK_HEARD] > shipment->install_sent_at;
         peer->retransmit_timeout = is_alive ? 2 * peer->retransmit_timeout : rf_params(node)->election_timeout[0];
         send_install(node, raft, to, state == COPY_IS_DONE);
-    }
-}
-
-/* Messages that were lost in a crash say nothing about the link, so the timeout must not stay doubled for them. */
-void rf_note_boot(struct node *node, struct rf_peer *peer, sim_time booted_at) {
-    if (booted_at > peer->booted_at) {
-        if (peer->shipped != NULL) {
-            node_reached(node, "a follower restarts while it gets a snapshot");
-        }
-        peer->booted_at = booted_at;
-        peer->retransmit_timeout =
-            peer->shipped != NULL ? rf_params(node)->election_timeout[0] : peer->retransmit_timeout;
     }
 }
 
@@ -159,11 +138,12 @@ void rf_on_install_reply(struct node *node, struct raft *raft, const struct mess
         return;
     }
     rf_raise_mark(peer, RF_MARK_HEARD, (uint64_t)node_monotonic(node));
-    if (peer->shipped == NULL || peer->shipped->position.index != reply->snapshot_index) {
+    const struct rf_shipment *shipment = &peer->shipment;
+    if (peer->state != RF_PEER_GETS_SNAPSHOT || shipment->snapshot->position.index != reply->snapshot_index) {
         return;
     }
-    if (peer->install_sent_at != SIM_NEVER) {
-        rf_update_retransmit_timeout(node, peer, node_monotonic(node) - peer->install_sent_at);
+    if (shipment->install_sent_at != SIM_NEVER) {
+        rf_update_retransmit_timeout(node, peer, node_monotonic(node) - shipment->install_sent_at);
     }
     if (reply->match_index >= reply->snapshot_index) {
         /* If the log no longer reaches back to this snapshot, a newer snapshot follows. */

@@ -1,6 +1,10 @@
 /* What a node shows on the stage: its term, its election timer, its log, and the elections as they happen. */
 #include "models/raft/raft.h"
 
+#include "models/raft/reads.h"
+#include "models/raft/transfer.h"
+#include "models/raft/views.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 

@@ -2,6 +2,9 @@
  * nothing (dissertation 9.6). */
 #include "models/raft/raft.h"
 
+#include "models/raft/products/products.h"
+#include "models/raft/views.h"
+
 #include <assert.h>
 
 static struct outgoing vote_message(uint32_t type, const struct rf_vote *vote) {

@@ -4,6 +4,8 @@
  * (Raft 5.4.1), so it has to win the election itself. It passes its log on, and hands over. */
 #include "models/raft/raft.h"
 
+#include "models/raft/transfer.h"
+
 bool rf_is_witness(const struct node *node, uint32_t index) {
     return duties_is_witness(&rf_params(node)->duties, index);
 }

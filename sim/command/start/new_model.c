@@ -134,11 +134,18 @@ static bool add_sources_of(struct model_folder *folder, const char *part) {
     for (const char *at = models_folder(); *at != '\0'; at++) {
         text_add(&pattern, "%s%c", strchr("*?[\\", *at) != NULL ? "\\" : "", *at);
     }
-    text_add(&pattern, "/%s/*.[ch]", part);
-    bool is_read = glob(pattern.bytes, 0, NULL, &found) == 0;
+    char *own = memory_format("%s/%s/*.[ch]", pattern.bytes, part);
+    char *below = memory_format("%s/%s/*/*.[ch]", pattern.bytes, part);
+    bool is_read = glob(own, 0, NULL, &found) == 0;
+    if (is_read) {
+        const int status = glob(below, GLOB_APPEND, NULL, &found);
+        is_read = status == 0 || status == GLOB_NOMATCH;
+    }
     if (!is_read) {
         fprintf(stderr, "spacelike %s: %s/%s has no sources\n", folder->command, models_folder(), part);
     }
+    free(own);
+    free(below);
     for (size_t i = 0; is_read && i < found.gl_pathc; i++) {
         const char *path = found.gl_pathv[i] + skipped;
         struct text *source = add_file(folder, strcmp(part, folder->from) == 0 ? strchr(path, '/') + 1 : path, path);

@@ -4,22 +4,25 @@
  * Each member, even the leader, serves one batch of reads at a time: it asks for the read index, applies the log up to
  * there, and replies. Reads that arrive meanwhile form the next batch. Without a leader, a batch waits. It fails when
  * the member learns of a leader, and the next batch begins. */
-#include "models/raft/raft.h"
+#include "models/raft/products/internal.h"
+
+#include "models/raft/reads.h"
 
 #include <assert.h>
 
 static const sim_time retry_after = 500 * SIM_MILLISECOND; /* readIndexRetryTime */
 
 void rf_hold_read(struct node *node, struct raft *raft, const struct request *request) {
-    if (raft->loop.reads.count >= RF_MOST_WAITING) {
+    struct rf_read_loop *loop = &raft->products->loop;
+    if (loop->reads.count >= RF_MOST_WAITING) {
         node_reply(node, request, (struct reply){.status = REPLY_FAIL});
     } else {
-        rf_queue_push(node, &raft->loop.reads, (struct rf_waiter){.since = node_monotonic(node), .request = *request});
+        rf_queue_push(node, &loop->reads, (struct rf_waiter){.since = node_monotonic(node), .request = *request});
     }
 }
 
 static void ask(struct node *node, struct raft *raft) {
-    assert(raft->loop.is_asking && raft->loop.batch > 0);
+    assert(raft->products->loop.is_asking && raft->products->loop.batch > 0);
     node_arm(node, RF_TIMER_READ, retry_after);
     if (raft->role == RF_LEADER) {
         rf_read(node, raft, (struct rf_waiter){.question = raft->question, .asker = node_self(node)});
@@ -35,7 +38,7 @@ static void explain_wait(const struct node *node, const struct rf_read_loop *loo
 }
 
 static void begin_batch(struct node *node, struct raft *raft) {
-    struct rf_read_loop *loop = &raft->loop;
+    struct rf_read_loop *loop = &raft->products->loop;
     loop->batch = loop->reads.count;
     loop->is_asking = true;
     loop->due_at = node_monotonic(node) + rf_request_timeout(node);
@@ -50,39 +53,42 @@ static void stop_asking(struct node *node, struct rf_read_loop *loop) {
 }
 
 void rf_take_read_index(struct node *node, struct raft *raft, uint64_t question, uint64_t index) {
-    if (raft->loop.is_asking && question == raft->question) {
-        if (raft->loop.reads.count > raft->loop.batch) {
+    struct rf_read_loop *loop = &raft->products->loop;
+    if (loop->is_asking && question == raft->question) {
+        if (loop->reads.count > loop->batch) {
             node_reached(node, "reads arrive while a member asks for its read index");
         }
-        stop_asking(node, &raft->loop);
-        raft->loop.index = index;
-        raft->loop.awaits_turn = rf_is_in_turn(node, raft);
-        explain_wait(node, &raft->loop, NULL);
+        stop_asking(node, loop);
+        loop->index = index;
+        loop->awaits_turn = rf_is_in_turn(node, raft);
+        explain_wait(node, loop, NULL);
     }
 }
 
 static void answer_batch(struct node *node, struct raft *raft) {
-    explain_wait(node, &raft->loop, WAITS_FOR_WRITES);
-    assert(raft->applied_index >= raft->loop.index);
-    for (; raft->loop.batch > 0; raft->loop.batch--) {
-        const struct rf_waiter *read = rf_queue_front(&raft->loop.reads);
+    struct rf_read_loop *loop = &raft->products->loop;
+    explain_wait(node, loop, WAITS_FOR_WRITES);
+    assert(raft->applied_index >= loop->index);
+    for (; loop->batch > 0; loop->batch--) {
+        const struct rf_waiter *read = rf_queue_front(&loop->reads);
         assert(rf_is_asked_after(raft->question, read));
         rf_answer_read(node, raft, &read->request);
-        rf_queue_pop(&raft->loop.reads);
+        rf_queue_pop(&loop->reads);
     }
 }
 
 static void refuse_batch(struct node *node, struct raft *raft, enum reply_status status) {
-    stop_asking(node, &raft->loop);
-    for (; raft->loop.batch > 0; raft->loop.batch--) {
-        node_reply(node, &rf_queue_front(&raft->loop.reads)->request,
+    struct rf_read_loop *loop = &raft->products->loop;
+    stop_asking(node, loop);
+    for (; loop->batch > 0; loop->batch--) {
+        node_reply(node, &rf_queue_front(&loop->reads)->request,
                    (struct reply){.status = status, .hint = raft->leader});
-        rf_queue_pop(&raft->loop.reads);
+        rf_queue_pop(&loop->reads);
     }
 }
 
 void rf_read_timeout(struct node *node, struct raft *raft) {
-    if (node_monotonic(node) >= raft->loop.due_at) {
+    if (node_monotonic(node) >= raft->products->loop.due_at) {
         refuse_batch(node, raft, REPLY_FAIL);
     } else {
         ask(node, raft);
@@ -90,7 +96,7 @@ void rf_read_timeout(struct node *node, struct raft *raft) {
 }
 
 void rf_go_on_with_loop(struct node *node, struct raft *raft) {
-    struct rf_read_loop *loop = &raft->loop;
+    struct rf_read_loop *loop = &raft->products->loop;
     if (!rf_forwards(node, raft)) {
         loop->batch = loop->reads.count;
         refuse_batch(node, raft, REPLY_REDIRECT);

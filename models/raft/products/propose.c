@@ -3,7 +3,7 @@
  *
  * A member holds a write while it knows no leader. Then it proposes the write to that leader, once, and replies when it
  * has applied the entry itself. Nobody tells it of a lost proposal, so that client waits for a timeout. */
-#include "models/raft/raft.h"
+#include "models/raft/products/internal.h"
 
 #include <assert.h>
 
@@ -26,7 +26,7 @@ sim_time rf_request_timeout(const struct node *node) {
 
 /* A node without a vote never learns that it was removed, so it holds nothing while it has no leader. */
 bool rf_forwards(const struct node *node, const struct raft *raft) {
-    if (!rf_params(node)->forwards || raft->role == RF_HALTED || raft->is_dismissed) {
+    if (!rf_params(node)->forwards || raft->role == RF_HALTED || raft->products->is_dismissed) {
         return false;
     }
     return raft->leader != NODE_NONE || rf_may_campaign(raft);
@@ -56,7 +56,7 @@ static struct rf_entry entry_of(const struct raft *raft, const struct proposal *
 /* ---- Waiting ---- */
 
 static void add(struct node *node, struct raft *raft, const struct request *request) {
-    struct rf_proposals *all = &raft->proposals;
+    struct rf_proposals *all = &raft->products->proposals;
     struct proposal *proposal = node_table_add(node, &all->waiting, ++all->last, sizeof *proposal);
     proposal->request = *request;
     proposal->due_at = node_monotonic(node) + rf_request_timeout(node);
@@ -80,7 +80,7 @@ static void finish(struct node *node, struct rf_proposals *all, struct proposal 
 }
 
 void rf_hold_write(struct node *node, struct raft *raft, const struct request *request) {
-    if (raft->proposals.waiting.count >= RF_MOST_WAITING) {
+    if (raft->products->proposals.waiting.count >= RF_MOST_WAITING) {
         node_reply(node, request, (struct reply){.status = REPLY_FAIL});
     } else {
         add(node, raft, request);
@@ -93,12 +93,16 @@ bool rf_await_entry(struct node *node, struct raft *raft, const struct request *
         return false;
     }
     add(node, raft, request);
-    raft->proposals.sent = raft->proposals.last;
+    raft->products->proposals.sent = raft->products->proposals.last;
     return true;
 }
 
+bool rf_has_proposals(const struct raft *raft) {
+    return raft->products->proposals.waiting.count > 0;
+}
+
 void rf_answer_proposals(struct node *node, struct raft *raft, const struct rf_entry *entry, struct reply reply) {
-    struct rf_proposals *all = &raft->proposals;
+    struct rf_proposals *all = &raft->products->proposals;
     const struct newest_attempt *newest = node_table_find(&all->attempts, name_of(entry));
     reply.ask = raft->leader != NODE_NONE ? raft->leader + 1 : 0;
     struct proposal *proposal;
@@ -110,7 +114,7 @@ void rf_answer_proposals(struct node *node, struct raft *raft, const struct rf_e
 }
 
 void rf_give_up_proposals(struct node *node, struct raft *raft, sim_time due_by) {
-    struct rf_proposals *all = &raft->proposals;
+    struct rf_proposals *all = &raft->products->proposals;
     for (; all->ended < all->last; all->ended++) {
         struct proposal *proposal = node_table_find(&all->waiting, all->ended + 1);
         if (proposal != NULL && proposal->due_at > due_by) {
@@ -140,7 +144,7 @@ static void propose(struct node *node, struct raft *raft, struct rf_entry entry)
 }
 
 void rf_go_on_with_proposals(struct node *node, struct raft *raft) {
-    struct rf_proposals *all = &raft->proposals;
+    struct rf_proposals *all = &raft->products->proposals;
     if (!rf_forwards(node, raft)) {
         rf_give_up_proposals(node, raft, SIM_NEVER);
     }
@@ -183,8 +187,12 @@ bool rf_dismiss(struct node *node, const struct raft *raft, node_id sender) {
     return true;
 }
 
+void rf_end_dismissal(struct raft *raft) {
+    raft->products->is_dismissed = false;
+}
+
 void rf_on_dismiss(struct node *node, struct raft *raft, const struct message *message) {
     (void)node;
     (void)message;
-    raft->is_dismissed = raft->role != RF_LEADER;
+    raft->products->is_dismissed = raft->role != RF_LEADER;
 }

@@ -1,0 +1,25 @@
+/* What `explore`, the window and transcripts see of a node. None of these functions changes it. */
+#ifndef MODELS_RAFT_VIEWS_H
+#define MODELS_RAFT_VIEWS_H
+
+#include "sim/spacelike/fields.h"
+
+struct raft;
+
+/* ---- digest.c ---- */
+bool rf_digest(const struct node *node, const void *state, const struct message *message, uint64_t *hash);
+bool rf_ignores(const struct node *node, const void *state, const struct message *message);
+bool rf_has_equal_nodes(const void *params);
+
+/* ---- stage.c ---- */
+void rf_mark_stage(const struct raft *raft, struct inspector *to);
+/* These tell the stage what happens, if somebody watches it. */
+void rf_mark_campaign(const struct node *node, const struct raft *raft, uint64_t term, bool is_trial);
+void rf_mark_vote(const struct node *node, const struct raft *raft, const struct message *asked, bool is_granted);
+void rf_mark_victory(const struct node *node, const struct raft *raft);
+void rf_mark_overwrite(const struct node *node, const struct raft *raft, uint64_t index);
+
+/* ---- fields.c ---- */
+extern const struct model_layout rf_layouts[];
+
+#endif
