@@ -793,7 +793,7 @@ const struct correction corrections[] = {
     {.revision = 8,
      .name = "long-promises",
      .file = "has `paxos` and a `bandwidth`",
-     .now = "sends a long promise in parts, so that elections end",
+     .now = "sends a long promise in parts, and a new leader's proposals at the pace of its port",
      .touches = has_paxos_and_bandwidth,
      .figures = FIGURES_OF_FAULTS | FIGURES_OF_ELECTIONS},
 };

@@ -192,10 +192,12 @@ static const char *send_request(struct script_stage *stage, enum operation_kind 
             request.expected = number;
         } else if (strcmp(*words, "clock") == 0) {
             request.clock = number;
+        } else if (strcmp(*words, "bytes") == 0) {
+            request.value_bytes = (uint32_t)number;
         } else if (strcmp(*words, "client") == 0 && number >= 1 && number <= MOST_CLIENTS) {
             request.session = (uint64_t)number;
         } else {
-            return "expected key, value, expected, clock or client";
+            return "expected key, value, expected, clock, bytes or client";
         }
     }
     request.sequence = ++stage->sequences[request.session - 1];
