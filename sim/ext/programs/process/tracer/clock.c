@@ -268,7 +268,7 @@ static bool share_page(const struct process *process, const struct thread *threa
         return false;
     }
     void *page =
-        ftruncate(file, size) == 0 ? mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0) : MAP_FAILED;
+        ftruncate(file, (off_t)size) == 0 ? mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0) : MAP_FAILED;
     close(file);
     long place = make_call(process, thread, SYS_mmap,
                            (const uint64_t[6]){0, size, PROT_READ | PROT_WRITE, MAP_SHARED, (uint64_t)number, 0});
