@@ -16,7 +16,6 @@ run_sources = [
   'lax.c',
   'settle.c',
   'log_watch.c',
-  'metric_noise.c',
   'moved_metrics.c',
   'pacelc.c',
   'pacelc_json.c',

@@ -1,6 +1,9 @@
 ext_command += files(
   'command/web_page.c',
 )
+ext_run += files(
+  'run/metric_noise.c',
+)
 ext_scenario += files(
   'scenario/arrows.c',
   'scenario/between.c',

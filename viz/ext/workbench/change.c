@@ -1,7 +1,7 @@
 #include "viz/ext/workbench/change.h"
 
 #include "sim/base/memory.h"
-#include "sim/run/metric_noise.h"
+#include "sim/ext/workbench/run/metric_noise.h"
 #include "sim/run/words/check_words.h"
 #include "sim/run/words/goals.h"
 #include "sim/run/words/metric_words.h"

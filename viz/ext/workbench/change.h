@@ -1,5 +1,5 @@
 /* What a change did: a run against the one before it, of which only a few numbers are kept. A difference that chance
- * explains (sim/run/metric_noise.h) is neither better nor worse. */
+ * explains (sim/ext/workbench/run/metric_noise.h) is neither better nor worse. */
 #ifndef VIZ_BOARD_CHANGE_H
 #define VIZ_BOARD_CHANGE_H
 

@@ -3,8 +3,8 @@
  * The margin is about two standard errors. Failures and other events count as a Poisson process. A quantile's rank has
  * the binomial error, which the distance to the neighbouring quantile turns into time. Successive requests are not
  * independent, so no margin of a measured time, rate or mean is below 5% of its value. */
-#ifndef SIM_RUN_METRIC_NOISE_H
-#define SIM_RUN_METRIC_NOISE_H
+#ifndef SIM_EXT_WORKBENCH_RUN_METRIC_NOISE_H
+#define SIM_EXT_WORKBENCH_RUN_METRIC_NOISE_H
 
 #include "sim/run/run.h"
 

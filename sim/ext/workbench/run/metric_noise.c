@@ -1,4 +1,4 @@
-#include "sim/run/metric_noise.h"
+#include "sim/ext/workbench/run/metric_noise.h"
 
 #include <math.h>
 #include <stdio.h>
