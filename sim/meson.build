@@ -10,7 +10,10 @@ subdir('engine')
 subdir('machine')
 subdir('caller')
 subdir('load')
-subdir('design')
+designs = []
+if has_extensions
+  subdir('ext/services/design')
+endif
 subdir('measure')
 subdir('check')
 subdir('scenario')

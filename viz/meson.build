@@ -6,7 +6,6 @@ pangocairo = dependency('pangocairo')
 
 viz_sources = [
   'board/glance.c',
-  'board/hot_key.c',
   'board/note.c',
   'canvas/axis.c',
   'canvas/canvas.c',
@@ -230,6 +229,7 @@ race_feeds = custom_target('race_feeds', input: '../scenarios/new/feed.jsonc', o
   command: [find_program('race/embed_feeds'), '@INPUT@', '@OUTPUT@'])
 # Every page carries this code, so there its size counts more than its speed.
 viz_lib = static_library('viz', is_tuned ? run_command(join, viz_sources, check: true).stdout().split('\n') : viz_sources,
-  addition_lists['html'], race_feeds, c_args: small_args, include_directories: root_includes, dependencies: [cairo, cjson, pangocairo, simulator])
+  addition_lists['html'], addition_lists['picture'], race_feeds, c_args: small_args, include_directories: root_includes,
+  dependencies: [cairo, cjson, pangocairo, simulator])
 viz = declare_dependency(link_with: viz_lib, include_directories: root_includes, dependencies: [cairo, pangocairo, searches, simulator, studies])
 subdir('window')

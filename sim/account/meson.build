@@ -24,7 +24,6 @@ sources = [
   'findings/worst.c',
   'headline.c',
   'load/backlog.c',
-  'load/later_work.c',
   'load/load_dial.c',
   'service/causes.c',
   'service/cells.c',
@@ -50,6 +49,7 @@ sources = [
   'survival/survival_words.c',
   'twin.c',
 ]
+sources += ext_account
 account_lib = static_library('account', is_tuned ? run_command(join, sources, check: true).stdout().split('\n') : sources,
-  c_args: small_args + seed_args, include_directories: root_includes, dependencies: cjson)
+  addition_lists['account'], c_args: small_args + seed_args, include_directories: root_includes, dependencies: cjson)
 accounts = declare_dependency(link_with: account_lib, dependencies: runs)

@@ -77,7 +77,7 @@ struct check_memory {
     struct session_result sessions[SESSION_GUARANTEE_COUNT];
 };
 
-struct check_subject; /* sim/design/design.h */
+struct check_subject; /* only the extension `services` defines it */
 
 /* The input of a check: a finished run, and the owner to judge. */
 struct check_question {

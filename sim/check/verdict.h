@@ -41,7 +41,8 @@ struct check_result {
     uint64_t looked_at;                  /* facts or operations judged: a check that examined nothing proves nothing */
     uint64_t harmless;                   /* those of them that had no chance to fail */
     uint64_t requests[VERDICT_REQUESTS]; /* for a check of services: the ids in its counterexample; 0: no more */
-    uint32_t missing_table;              /* for all-or-none: the table that the first of them did not reach */
+    sim_time request_began;              /* of the first of them, if there is one; SIM_NEVER: unknown */
+    uint32_t missing_table;              /* for all-or-none: the table that this request did not reach */
     enum violation_kind kind;
     uint64_t count; /* violations found; 0: the checker stops at the first one */
     /* The counterexample. Its first event is the one that it is about. */

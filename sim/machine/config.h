@@ -64,10 +64,12 @@ struct processor_costs {
 struct system_config {
     const char *name;
     const struct model *model;
-    const void *params; /* model->params_bytes */
-    uint32_t nodes;     /* at least 1 */
-    bool is_awaited;    /* clients that start when the systems are ready wait for its first leader */
-    node_id first_node; /* ids are consecutive; systems in the order of the scenario */
+    const void *params;                   /* model->params_bytes */
+    uint32_t nodes;                       /* at least 1 */
+    bool is_awaited;                      /* clients that start when the systems are ready wait for its first leader */
+    node_id first_node;                   /* ids are consecutive; systems in the order of the scenario */
+    bool is_service;                      /* it runs steps that the scenario describes */
+    bool has_compute_step, has_wait_step; /* among those steps */
     /* The last of the `nodes` that only run the clients' library. Faults treat them as clients, unless they name one.
      */
     uint32_t client_nodes;

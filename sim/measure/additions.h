@@ -3,8 +3,11 @@
 #define SIM_MEASURE_ADDITIONS_H
 
 #include "sim/base/extensions.h"
-#include "sim/design/design.h"
+#include "sim/measure/measure.h"
 #include "sim/measure/metric.h"
+
+struct ages;
+struct pass;
 
 enum metric_owner { METRIC_OF_RUN, METRIC_OF_ENDPOINT, METRIC_OF_TABLE, METRIC_OF_SERVICE, METRIC_OF_POOL };
 
@@ -29,6 +32,13 @@ struct metric_addition {
     void (*each)(const struct service_design *design, void (*visit)(void *context, const char *name), void *context);
     /* The value of the query's row or, if it has none, of a name that `find` knows. False: it has no value. */
     bool (*value)(const struct query *query, double *value);
+    /* Adds its own records from before that time to the pass's tally. SIM_NEVER: the run has ended, so all the rest. */
+    void (*take_records)(struct pass *pass, const struct measures *measures, sim_time before);
+    /* These two add the messages that systems send to each other: for value_messages, and for value_delivery. */
+    void (*count_messages)(const struct query *query, uint32_t *count, uint32_t *wanted);
+    void (*add_ages)(const struct query *query, struct ages *ages);
+    /* The share of the node's threads that requests held in the period; 0 if it has no limit on threads. */
+    double (*threads_busy)(const struct cluster *cluster, node_id node, struct interval period);
 };
 extern const struct metric_addition *const metric_additions[];
 

@@ -11,6 +11,8 @@
 #include "sim/load/load.h"
 #include "sim/measure/metric.h"
 
+struct service_design;
+
 /* A time interval. A window may have several, which are ascending and disjoint. */
 struct interval {
     sim_time from, until; /* from <= t < until */
@@ -49,6 +51,8 @@ struct measures_config {
     uint32_t fault_count;
     const struct price *prices;
     uint32_t price_count;
+    const struct service_design *design; /* for extensions; NULL: no system is a service */
+    bool services_consume;               /* some service consumes a table or topic */
     /* Names of the metrics that will be read. A metric from counted.h is counted only if it is listed here. */
     const char *const *asked;
     uint32_t asked_count;

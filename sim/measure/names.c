@@ -1,10 +1,8 @@
 /* The metrics that a summary lists: those that apply to this run, in the order of their groups. */
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
-#include "sim/design/journal.h"
 #include "sim/measure/additions.h"
 #include "sim/measure/internal.h"
-#include "sim/measure/messages/published.h"
 #include "sim/measure/systems/model_metrics.h"
 
 #include <stdlib.h>
@@ -21,8 +19,8 @@ static void add_operations(const struct measures *measures, struct names *names,
     for (uint32_t kind = 0; kind < OPERATION_COUNT; kind++) {
         struct filter filter = {&measures->evidence, NULL, kind, workload, FILTER_ANY};
         bool is_of_consumers = kind == OP_RECEIVE || kind == OP_ACKNOWLEDGE || kind == OP_HANDLE;
-        bool occurs = lazy_occurs(measures, &filter) || (is_of_consumers && workload == FILTER_ANY &&
-                                                         published_has_consumers(journal_of(measures->cluster)));
+        bool occurs = lazy_occurs(measures, &filter) ||
+                      (is_of_consumers && workload == FILTER_ANY && measures->evidence.config->services_consume);
         for (uint32_t group = GROUP_SERVED; occurs && group <= GROUP_LATENCY; group++) {
             for (const struct metric *it = operation_metrics; it->name != NULL; it++) {
                 if (it->group == group) {
@@ -133,6 +131,7 @@ static bool has_operations(const struct measures *measures) {
 }
 
 static bool makes_sense(const struct measures *measures, enum metric_group group) {
+    const bool has_services = measures->evidence.config->design != NULL;
     switch (group) {
     case GROUP_STALENESS:
         return lazy_staleness(measures)->age.count > 0 && any_written(measures);
@@ -144,9 +143,9 @@ static bool makes_sense(const struct measures *measures, enum metric_group group
     case GROUP_VISIBILITY:
         return lazy_trials(measures)->count > 0;
     case GROUP_FINAL:
-        return any_has(measures, group) && (any_written(measures) || journal_of(measures->cluster) != NULL);
+        return any_has(measures, group) && (any_written(measures) || has_services);
     case GROUP_MESSAGES:
-        return measures_messages(measures)->count > 0 || journal_of(measures->cluster) != NULL;
+        return measures_messages(measures)->count > 0 || has_services;
     case GROUP_IDS:
         return has_family(measures, FAMILY_IDS);
     case GROUP_SETS:
@@ -276,9 +275,9 @@ struct names names_make(const struct measures *measures) {
     for (uint32_t i = 0; config->workload_count > 1 && i < config->workload_count; i++) {
         add_operations(measures, &names, config->workloads[i].name, i);
     }
-    if (journal_of(measures->cluster) != NULL) {
+    if (config->design != NULL) {
         FOR_ADDITIONS(it, metric_additions, each) {
-            (*it)->each(journal_of(measures->cluster)->design, add_of_design, &names);
+            (*it)->each(config->design, add_of_design, &names);
         }
     }
     add_messages(measures, &names);

@@ -3,13 +3,12 @@
 #include "sim/base/memory.h"
 #include "sim/load/feed_sample.h"
 #include "sim/load/judged.h"
+#include "sim/measure/additions.h"
 #include "sim/measure/clients/series.h"
 #include "sim/measure/internal.h"
-#include "sim/measure/messages/published.h"
 
 #include <assert.h>
 #include <stdlib.h>
-#include <string.h>
 
 enum { FETCHED = 64 }; /* operations whose keys are fetched into the cache together */
 
@@ -90,7 +89,7 @@ void pass_free(struct pass *pass) {
     }
 }
 
-static bool reaches(const struct pass *pass, sim_time from, sim_time until) {
+bool pass_reaches(const struct pass *pass, sim_time from, sim_time until) {
     return from < pass->time.until && until >= pass->time.from;
 }
 
@@ -155,112 +154,12 @@ static void take_operations(struct pass *pass, const struct measures *measures, 
         if (pass->leaves_out_reads && pass->operations % FETCHED == 0) {
             fetch_operations(pass, measures);
         }
-        if (reaches(pass, operation->invoked, operation->completed)) {
+        if (pass_reaches(pass, operation->invoked, operation->completed)) {
             take_operation(pass, measures, operation);
         }
     }
     if (pass->releases) {
         load_release(measures->load);
-    }
-}
-
-/* ---- Services ---- */
-
-/* Tasks and exchanges have no workload, and so no deadline. */
-static void add_work(struct pass *pass, const struct measures *measures, struct tally_subject subject,
-                     struct interval time, bool is_ok) {
-    subject.workload = UINT16_MAX;
-    struct operation operation = {.invoked = time.from,
-                                  .completed = time.until,
-                                  .kind = subject.kind,
-                                  .outcome = is_ok ? OUTCOME_OK : OUTCOME_INFO,
-                                  .workload = subject.workload};
-    if (reaches(pass, time.from, time.until)) {
-        tally_add_operation(pass->tally, subject, &measures->evidence, &operation, false);
-    }
-}
-
-/* A request that still runs at the end is left out. */
-static void take_task(struct pass *pass, const struct measures *measures, const struct journal *journal,
-                      const struct task_record *task) {
-    struct tally_subject subject = {.source = TALLY_TASKS, .kind = OP_REQUEST, .detail = task->handler};
-    const struct interval time = {task->arrived, task->ended};
-    if (!reaches(pass, time.from, time.until)) {
-        return;
-    }
-    if (task->origin == TASK_MESSAGE) {
-        subject.kind = OP_HANDLE;
-        add_work(pass, measures, subject, time, published_is_handled_by(task));
-    } else if (task->origin <= TASK_TICK && task->result != RESULT_OPEN) {
-        add_work(pass, measures, subject, time, task->result == RESULT_OK || task->result == RESULT_REJECTED);
-    }
-    if (published_is_handled_by(task)) {
-        tally_add_event(pass->tally, (struct tally_subject){.source = TALLY_HANDLED}, task->ended);
-    }
-    if (task->origin <= TASK_TICK && task->began != SIM_NEVER) {
-        subject = (struct tally_subject){.source = TALLY_THREAD_WAITS,
-                                         .detail = journal->design->handlers[task->handler].system};
-        tally_add_value(pass->tally, subject, task->arrived, task->began - task->arrived);
-    }
-}
-
-static void take_sample(struct pass *pass, const struct journal_sample *sample) {
-    static const uint8_t sources[] = {[SAMPLE_POOL_WAIT] = TALLY_POOL_WAITS,
-                                      [SAMPLE_READ] = TALLY_READS,
-                                      [SAMPLE_WRITE] = TALLY_WRITES,
-                                      [SAMPLE_BACKLOG] = TALLY_BACKLOGS,
-                                      [SAMPLE_CONSUMERS] = TALLY_CONSUMERS};
-    const struct tally_subject subject = {.source = sources[sample->kind], .detail = sample->subject};
-    bool counts = reaches(pass, sample->at, sample->at);
-    if (sample->kind == SAMPLE_BACKLOG || sample->kind == SAMPLE_CONSUMERS) {
-        tally_set_level(pass->tally, subject, sample->at, sample->value);
-    } else if (counts && sample->kind == SAMPLE_POOL_WAIT) {
-        tally_add_value(pass->tally, subject, sample->at, sample->value);
-    } else if (counts) {
-        tally_add_event(pass->tally, subject, sample->at);
-    }
-}
-
-static void remove_taken(void *records, size_t size, uint32_t *count, uint32_t *taken) {
-    if (*taken > 0) {
-        *count -= *taken;
-        memmove(records, (const uint8_t *)records + *taken * size, *count * size);
-        *taken = 0;
-    }
-}
-
-static void take_journal(struct pass *pass, const struct measures *measures, struct journal *journal, sim_time before) {
-    for (; pass->samples < journal->sample_count && journal->samples[pass->samples].at < before; pass->samples++) {
-        take_sample(pass, &journal->samples[pass->samples]);
-    }
-    for (; pass->exchanges < journal->exchange_count && journal->exchanges[pass->exchanges].ended < before;
-         pass->exchanges++) {
-        const struct exchange_record *it = &journal->exchanges[pass->exchanges];
-        add_work(pass, measures, (struct tally_subject){.source = TALLY_EXCHANGES, .kind = it->kind},
-                 (struct interval){it->began, it->ended}, it->is_ok);
-    }
-    for (;
-         pass->tasks < journal->unjudged_count && (pass->is_complete || journal->unjudged[pass->tasks].ended < before);
-         pass->tasks++) {
-        take_task(pass, measures, journal, &journal->unjudged[pass->tasks]);
-    }
-    if (measures->evidence.config->is_lean) {
-        remove_taken(journal->samples, sizeof *journal->samples, &journal->sample_count, &pass->samples);
-        remove_taken(journal->exchanges, sizeof *journal->exchanges, &journal->exchange_count, &pass->exchanges);
-        remove_taken(journal->unjudged, sizeof *journal->unjudged, &journal->unjudged_count, &pass->tasks);
-    }
-}
-
-static void take_other_tasks(struct pass *pass, const struct measures *measures, const struct journal *journal) {
-    uint32_t count;
-    const struct task_record *passing = journal_passing_tasks(journal, &count);
-    for (uint32_t i = 0; i < count; i++) {
-        if (passing[i].is_busy) {
-            take_task(pass, measures, journal, &passing[i]);
-        }
-    }
-    for (uint32_t i = 0; i < journal->task_count; i++) {
-        take_task(pass, measures, journal, &journal->tasks[i]);
     }
 }
 
@@ -273,14 +172,19 @@ static void take_borders(struct pass *pass, const struct measures *measures) {
     }
 }
 
+static void take_added(struct pass *pass, const struct measures *measures, sim_time before) {
+    FOR_ADDITIONS(it, metric_additions, take_records) {
+        (*it)->take_records(pass, measures, before);
+    }
+}
+
 /* The present instant may still become a border. */
 void pass_follow(struct pass *pass, const struct measures *measures) {
-    struct journal *journal = journal_of(measures->cluster);
     sim_time now = world_now(cluster_world(measures->cluster));
     take_borders(pass, measures);
     take_operations(pass, measures, now);
-    if (journal != NULL && measures->evidence.config->is_lean) {
-        take_journal(pass, measures, journal, now);
+    if (measures->evidence.config->is_lean) {
+        take_added(pass, measures, now);
     }
 }
 
@@ -290,15 +194,11 @@ void pass_take_clients(struct pass *pass, const struct measures *measures) {
 }
 
 void pass_complete(struct pass *pass, const struct measures *measures) {
-    struct journal *journal = journal_of(measures->cluster);
     if (pass->is_complete) {
         return;
     }
     take_borders(pass, measures);
     tally_add_border(pass->tally, measures->evidence.ended);
     pass_take_clients(pass, measures);
-    if (journal != NULL) {
-        take_journal(pass, measures, journal, SIM_NEVER);
-        take_other_tasks(pass, measures, journal);
-    }
+    take_added(pass, measures, SIM_NEVER);
 }

@@ -1,4 +1,4 @@
-/* The one pass over a run's operations and its journal, which fills a tally. Private to this folder.
+/* The one pass over a run's operations and the records of extensions, which fills a tally. Private to this layer.
  *
  * It can follow the run, or begin after its end. In a lean run it takes the records away, and sifts the operations. */
 #ifndef SIM_MEASURE_PASS_H
@@ -34,6 +34,8 @@ void pass_free(struct pass *pass); /* may be NULL */
 
 void pass_follow(struct pass *pass, const struct measures *measures);       /* takes what cannot change any more */
 void pass_complete(struct pass *pass, const struct measures *measures);     /* takes the rest, after the run */
-void pass_take_clients(struct pass *pass, const struct measures *measures); /* the same, without the journal */
+void pass_take_clients(struct pass *pass, const struct measures *measures); /* the same, for the operations only */
+
+bool pass_reaches(const struct pass *pass, sim_time from, sim_time until); /* whether that overlaps the pass's time */
 
 #endif

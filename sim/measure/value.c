@@ -2,9 +2,7 @@
 #include "sim/measure/value.h"
 
 #include "sim/base/memory.h"
-#include "sim/design/journal.h"
 #include "sim/measure/additions.h"
-#include "sim/measure/messages/published.h"
 #include "sim/measure/systems/model_metrics.h"
 
 #include <string.h>
@@ -70,7 +68,7 @@ static bool value_of(struct query *query, const char *name, uint32_t scope, doub
     uint32_t kind = query->filter.kind;
     struct filter of_workloads = {&measures->evidence, NULL, kind, FILTER_ANY, FILTER_ANY};
     if ((kind == OP_RECEIVE || kind == OP_ACKNOWLEDGE || (kind == OP_HANDLE && metric->value == value_uptime)) &&
-        scope == 0 && published_has_consumers(journal_of(measures->cluster)) && !lazy_occurs(measures, &of_workloads)) {
+        scope == 0 && measures->evidence.config->services_consume && !lazy_occurs(measures, &of_workloads)) {
         return value_added(query, value);
     }
     query->argument = metric->argument;
@@ -91,9 +89,8 @@ static bool value_for(const struct measures *measures, const uint32_t *region, c
     if (traffic_counted(&measures->edges->notes, name, window, config->warmup, measures->evidence.ended, value)) {
         return true;
     }
-    const struct journal *journal = journal_of(measures->cluster);
-    if (journal != NULL &&
-        metric_find_added(&(struct metric_scope){journal->design, config->workloads, config->workload_count}, name) !=
+    if (config->design != NULL &&
+        metric_find_added(&(struct metric_scope){config->design, config->workloads, config->workload_count}, name) !=
             NULL) {
         return value_added(&query, value);
     }

@@ -54,6 +54,12 @@ bool value_side(const struct query *query, double *value);
 enum { MESSAGES_SENT, MESSAGES_LOST, MESSAGES_DOUBLED, MESSAGES_BEGUN_AGAIN, MESSAGES_REORDERED, MESSAGES_WAITING };
 bool value_messages(const struct query *query, double *value);
 bool value_delivery(const struct query *query, double *value); /* a permille, or LATENCY_MEAN */
+/* Whether a message can show what the metric counts. One that was neither accepted nor received cannot be lost, and one
+ * that was never received cannot come twice or late. */
+bool value_is_evidence(const struct query *query, bool is_accepted, bool is_received);
+struct ages;
+/* `until` is SIM_NEVER for a message that still waits. */
+void value_add_age(const struct query *query, struct ages *ages, sim_time sent, sim_time until);
 /* Whether the query is about `handle` in a run in which services consume, and no workload does. */
 bool value_is_of_consumers(const struct query *query);
 bool value_consumers_latency(const struct query *query, double *value);

@@ -6,7 +6,6 @@
 #include "sim/check/checks.h"
 #include "sim/check/programs.h"
 #include "sim/check/progress/progress.h"
-#include "sim/design/design.h"
 #include "sim/load/judged.h"
 #include "sim/machine/application.h"
 #include "sim/machine/outside.h"
@@ -354,7 +353,7 @@ static void judge_evidence(struct run *run, enum check_evidence evidence, enum c
 static bool is_for(const struct run_check *check, const struct expectation *expectation) {
     bool has_subjects = check->about != NULL && expectation->about != NULL;
     return strcmp(check->name, expectation->subject) == 0 &&
-           (has_subjects ? strcmp(check->about->text, expectation->about->text) == 0 : expectation->about == NULL);
+           (has_subjects ? strcmp(check->about_text, expectation->about_text) == 0 : expectation->about == NULL);
 }
 
 /* A check of services is judged once for each subject that an expectation names. */
@@ -376,6 +375,7 @@ static void judge_subject(struct run *run, const struct expectation *expectation
                                       .memory = &memory};
     struct run_check *added = add_check(run, check, UINT32_MAX, UINT16_MAX);
     added->about = expectation->about;
+    added->about_text = expectation->about_text;
     added->was_asked = true;
     added->violation_expected = expectation->is_violated;
     judge_added(&question, &added->result);
@@ -396,7 +396,7 @@ const char *run_check_owner(const struct run *run, const struct run_check *check
 static const char *label_of(const struct run *run, const struct run_check *check) {
     const char *owner = run_check_owner(run, check);
     if (check->about != NULL) {
-        return arena_format(world_state(run->world), "%s %s", check->name, check->about->text);
+        return arena_format(world_state(run->world), "%s %s", check->name, check->about_text);
     }
     if (check->assertion != NULL) {
         return arena_format(world_state(run->world), "%s \"%s\"", check->name, check->assertion);

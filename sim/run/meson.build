@@ -9,7 +9,6 @@ run_sources = [
   'judge.c',
   'cut_off_doubt.c',
   'program_log.c',
-  'request_work.c',
   'stale_doubt.c',
   'step_harm.c',
   'lack.c',

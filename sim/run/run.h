@@ -17,6 +17,7 @@ struct run_check {
     const char *name;  /* its name in the table of checks: "linearizable", "election-safety" */
     const char *label; /* the name, plus its owner if another check has the same name: "linearizable of shop" */
     const struct check_subject *about; /* for a check of services: what its expectation names; else NULL */
+    const char *about_text;            /* the same in words */
     const char *assertion;             /* for the check of one: its name; else NULL */
     uint32_t system;                   /* index of the system, for an invariant; UINT32_MAX means the whole run */
     uint32_t data;     /* index of the system that holds the data, if several workloads share it; else UINT32_MAX */

@@ -1,7 +1,6 @@
 #include "sim/run/summary.h"
 
 #include "sim/caller/node_calls.h"
-#include "sim/design/design.h"
 #include "sim/load/judged.h"
 #include "sim/scenario/designs.h"
 #include "sim/scenario/read/alias.h"
@@ -19,6 +18,7 @@
 #include "sim/scenario/guess.h"
 #include "sim/scenario/translations.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <math.h>
 #include <stdlib.h>
@@ -114,28 +114,31 @@ static void add_events(const struct run *run, const struct check_result *result,
     json_end(json);
 }
 
-/* Keys are strings, because a number of JSON cannot hold each of them. */
+/* Keys are strings, because a number of JSON cannot hold each of them. Only checks of services name requests. */
+static void add_ids(const struct check_result *result, struct json_writer *json) {
+    assert(result->requests[0] == 0);
+    json_begin_array(json, "keys");
+    for (uint32_t i = 0; i < result->key_count; i++) {
+        json_put_format(json, NULL, "%" PRIu64, result->keys[i]);
+    }
+    json_end(json);
+    json_begin_array(json, "requests");
+    json_end(json);
+}
+
 static void add_violation(const struct run *run, const struct run_check *check, struct json_writer *json) {
     const struct check_result *result = &check->result;
-    char id[ID_WORDS_BYTES];
     json_begin_object(json, "violation");
     json_put_string(json, "kind", violation_kind_name(result->kind));
     json_put_number(json, "count", result->count > 0 ? (double)result->count : (double)NAN);
     add_events(run, result, json);
-    json_begin_array(json, "keys");
-    for (uint32_t i = 0; i < result->key_count; i++) {
-        if (check->about != NULL) {
-            json_put_string(json, NULL, id_words(id, result->keys[i]));
-        } else {
-            json_put_format(json, NULL, "%" PRIu64, result->keys[i]);
+    if (check->about == NULL) {
+        add_ids(result, json);
+    } else {
+        FOR_ADDITIONS(it, result_additions, put_ids) {
+            (*it)->put_ids(result, json);
         }
     }
-    json_end(json);
-    json_begin_array(json, "requests");
-    for (uint32_t i = 0; i < VERDICT_REQUESTS && result->requests[i] != 0; i++) {
-        json_put_string(json, NULL, id_words(id, result->requests[i]));
-    }
-    json_end(json);
     json_end(json);
 }
 
@@ -146,7 +149,7 @@ static void add_checks(const struct run *run, struct json_writer *json) {
         json_begin_object(json, NULL);
         json_put_string(json, "name", check->name);
         if (check->about != NULL) {
-            json_put_string(json, "about", check->about->text);
+            json_put_string(json, "about", check->about_text);
         }
         if (check->assertion != NULL) {
             json_put_string(json, "about", check->assertion);
@@ -215,7 +218,7 @@ static void add_expectations(const struct run *run, struct json_writer *json) {
         json_begin_object(json, NULL);
         json_put_string(json, kinds[expectation->kind], expectation->subject);
         if (expectation->about != NULL) {
-            json_put_string(json, "about", expectation->about->text);
+            json_put_string(json, "about", expectation->about_text);
         }
         if (expectation->is_violated) {
             json_put_string(json, "is", "violated");

@@ -17,8 +17,8 @@
 
 struct challenge;
 struct cJSON;
-struct check_subject;  /* sim/design/design.h */
-struct service_design; /**/
+struct check_subject;  /* only the extension `services` defines it */
+struct service_design; /* likewise */
 struct setting_guess;  /* sim/scenario/guess.h */
 
 enum { SCENARIO_MOST_ENDPOINTS = 1 << 24 };
@@ -32,6 +32,7 @@ struct expectation {
     enum expectation_kind kind;
     const char *subject;               /* name of the check, metric or fault; or a PACELC label; or "A while B" */
     const struct check_subject *about; /* check: its "of" and "in"; NULL: none */
+    const char *about_text;            /* the same in words: "of edit in search.items" */
     bool is_violated;                  /* check: the violation is expected */
     bool is_vacuous;                   /* metric: it is 0 in every run of these services, so a bound proves nothing */
     bool is_effect; /* the expectation demonstrates the scenario's point, so a changed scenario need not meet it */
@@ -107,6 +108,20 @@ struct scenario_origin {
     bool has_seed, is_file;
 };
 
+struct outlined_table {
+    const char *name;          /* "db.items" */
+    struct data_range initial; /* the keys that have a value at the start */
+    bool is_topic;
+};
+
+/* What the core knows about a scenario's services. Their extension fills it in; without services it is zero. */
+struct service_outline {
+    const char *const *endpoints; /* distinct names; `endpoint` of a request is the index plus 1 */
+    const struct outlined_table *tables;
+    uint32_t endpoint_count, table_count;
+    bool has_consumers; /* some service consumes a table or topic */
+};
+
 struct scenario {
     const char *path;                      /* as given */
     const char *title, *question, *answer; /* question and answer may be NULL */
@@ -130,7 +145,8 @@ struct scenario {
     const struct system_config *systems;
     uint32_t system_count;
     const struct service_design *design; /* NULL: no system is a service */
-    const struct pods_config *pods;      /* one per system */
+    struct service_outline services;
+    const struct pods_config *pods; /* one per system */
     const struct workload_config *workloads;
     uint32_t workload_count;
     const struct fault_config *faults;

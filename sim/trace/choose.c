@@ -3,7 +3,6 @@
 #include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
-#include "sim/design/design.h"
 #include "sim/measure/quantile.h"
 #include "sim/trace/sampling.h"
 
@@ -63,7 +62,7 @@ static void put_in_order(struct choice *choice) {
 }
 
 uint32_t choose_group_count(const struct run *run) {
-    return OPERATION_COUNT + (run->scenario->design != NULL ? run->scenario->design->endpoint_count : 0);
+    return OPERATION_COUNT + run->scenario->services.endpoint_count;
 }
 
 uint32_t choose_group_of(const struct operation *operation) {

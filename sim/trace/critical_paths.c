@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/run/crash.h"
+#include "sim/trace/additions.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,10 +20,10 @@ struct pursuit {
     struct run *run;
     struct steps *steps;
     struct critical_paths paths;
-    struct work_index work; /* of the first run */
-    uint32_t invoked;       /* number of operations so far */
-    uint32_t begun, ended;  /* how many of the chosen operations have begun, and have ended */
-    struct open *open;      /* by their beginning */
+    struct work_index *work; /* of the first run; NULL: none */
+    uint32_t invoked;        /* number of operations so far */
+    uint32_t begun, ended;   /* how many of the chosen operations have begun, and have ended */
+    struct open *open;       /* by their beginning */
     uint32_t open_count;
     step_name forget_at; /* old steps are forgotten when this many are known */
     void (*visit)(void *context, const struct critical_path *path); /* NULL: the paths are kept */
@@ -31,56 +32,25 @@ struct pursuit {
     uint32_t visited; /* number of paths visited so far, if they are visited in order */
 };
 
+static void free_work(struct critical_path *path) {
+    if (path->work != NULL) {
+        trace_additions[0]->free_work(path->work);
+        path->work = NULL;
+    }
+}
+
 static void visit_path(const struct pursuit *pursuit, struct critical_path *path) {
     pursuit->visit(pursuit->context, path);
     free(path->segments.items);
     path->segments = (struct path_segments){0};
     side_calls_free(&path->side_calls);
-    request_work_free(&path->work);
+    free_work(path);
 }
 
 static void visit_paths_before(struct pursuit *pursuit, uint32_t place) {
     while (pursuit->is_in_order && pursuit->visited < place) {
         visit_path(pursuit, &pursuit->paths.items[pursuit->visited++]);
     }
-}
-
-static void add_wait(struct known_waits *waits, struct known_wait wait) {
-    if (wait.until > wait.from) {
-        waits->items = memory_grow(waits->items, waits->count, sizeof *waits->items);
-        waits->items[waits->count++] = wait;
-    }
-}
-
-static int by_end(const void *left, const void *right) {
-    const struct known_wait *a = left, *b = right;
-    return a->until != b->until ? (a->until > b->until) - (a->until < b->until)
-           : a->from != b->from ? (a->from > b->from) - (a->from < b->from)
-                                : (int)a->part - (int)b->part;
-}
-
-/* For a thread, for a connection, in a `wait`, and for a batch to begin. */
-static struct known_waits waits_of(const struct request_work *work) {
-    struct known_waits waits = {.has_replies = work->task_count > 0};
-    for (uint32_t i = 0; i < work->task_count; i++) {
-        const struct task_record *task = &work->journal->tasks[work->tasks[i]];
-        add_wait(&waits, (struct known_wait){task->arrived, task->began, task->node, PART_BATCH});
-    }
-    for (uint32_t i = 0; i < work->step_count; i++) {
-        const struct step_record *it = &work->journal->steps[work->steps[i]];
-        enum step_kind kind = work->journal->design->steps[it->step].kind;
-        sim_time until = kind == STEP_WAIT ? it->ended : it->began;
-        for (uint32_t t = 0; kind == STEP_BATCH && t < work->task_count && until == it->began; t++) {
-            const struct task_record *task = &work->journal->tasks[work->tasks[t]];
-            until = task->origin == TASK_BATCH && task->ended == it->ended ? task->began : until;
-        }
-        add_wait(&waits, (struct known_wait){it->began, until, it->node, PART_BATCH});
-        add_wait(&waits, (struct known_wait){it->began, it->began + it->pool_wait, it->node, PART_CONNECTION});
-    }
-    if (waits.count > 0) {
-        qsort(waits.items, waits.count, sizeof *waits.items, by_end);
-    }
-    return waits;
 }
 
 static void end_path(struct pursuit *pursuit, const struct open *open, const struct operation *operation) {
@@ -91,10 +61,10 @@ static void end_path(struct pursuit *pursuit, const struct open *open, const str
                 path->index);
         exit(4);
     }
-    if (pursuit->work.journal != NULL) {
-        path->work = request_work_of(&pursuit->work, HISTORY_FIRST_ID + path->index);
+    struct known_waits waits = {0};
+    if (pursuit->work != NULL) {
+        path->work = trace_additions[0]->find_work(pursuit->work, path->index, &waits);
     }
-    struct known_waits waits = waits_of(&path->work);
     step_name end = steps_last(pursuit->steps);
     bool *is_own = pursuit->with_side_calls ? memory_new((size_t)(end - open->root + 1), sizeof *is_own) : NULL;
     path->segments = critical_path_find(pursuit->steps, pursuit->run->cluster,
@@ -169,8 +139,7 @@ static void pursue(struct pursuit *pursuit, const uint32_t *indices, uint32_t co
         pursuit->paths.items[i].index = indices[i];
     }
     if (count > 0) {
-        const struct journal *journal = journal_with_steps(run->cluster);
-        pursuit->work = journal != NULL ? work_index_make(journal) : (struct work_index){0};
+        pursuit->work = trace_additions[0] != NULL ? trace_additions[0]->make_index(run) : NULL;
         pursuit->run = run_prepare(run->scenario, &options);
         pursuit->steps = steps_new(pursuit->run->cluster, on_event_ended, pursuit);
         if (pursuit->is_of_twin) {
@@ -183,7 +152,9 @@ static void pursue(struct pursuit *pursuit, const uint32_t *indices, uint32_t co
         if (pursuit->ended < count) { /* an operation may end in the very last event */
             on_event_ended(pursuit);
         }
-        work_index_free(&pursuit->work);
+        if (pursuit->work != NULL) {
+            trace_additions[0]->free_index(pursuit->work);
+        }
         steps_free(pursuit->steps);
         run_free(pursuit->run);
         crash_about(run->cluster);
@@ -222,7 +193,7 @@ void critical_paths_in_order(const struct run *run, const uint32_t *indices, uin
 void critical_paths_free(struct critical_paths *paths) {
     for (uint32_t i = 0; i < paths->count; i++) {
         free(paths->items[i].segments.items);
-        request_work_free(&paths->items[i].work);
+        free_work(&paths->items[i]);
     }
     free(paths->items);
     *paths = (struct critical_paths){0};

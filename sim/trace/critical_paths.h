@@ -4,15 +4,16 @@
 #ifndef SIM_EXPORT_TRACE_CRITICAL_PATHS_H
 #define SIM_EXPORT_TRACE_CRITICAL_PATHS_H
 
-#include "sim/run/request_work.h"
 #include "sim/run/run.h"
 #include "sim/trace/side_calls.h"
+
+struct request_work; /* see additions.h */
 
 struct critical_path {
     uint32_t index; /* in the history */
     struct path_segments segments;
     struct side_calls side_calls; /* only if `with_side_calls` asks for them */
-    struct request_work work;     /* only for a request to a design, in a run that has kept its steps */
+    struct request_work *work;    /* of a request to services, in a run that has kept their steps; otherwise NULL */
 };
 
 struct critical_paths {

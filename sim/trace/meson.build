@@ -2,7 +2,6 @@ sources = [
   'choose.c',
   'critical_path.c',
   'critical_paths.c',
-  'design_spans.c',
   'medians.c',
   'path_terms.c',
   'sampling.c',
@@ -12,5 +11,5 @@ sources = [
 ]
 sources += ext_export
 export_lib = static_library('export', is_tuned ? run_command(join, sources, check: true).stdout().split('\n') : sources,
-  c_args: small_args, include_directories: root_includes, dependencies: cjson)
+  addition_lists['trace'], c_args: small_args, include_directories: root_includes, dependencies: cjson)
 exports = declare_dependency(link_with: export_lib, dependencies: accounts)

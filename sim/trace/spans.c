@@ -1,7 +1,7 @@
 #include "sim/trace/spans.h"
 
 #include "sim/base/memory.h"
-#include "sim/trace/design_spans.h"
+#include "sim/trace/additions.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -216,14 +216,14 @@ struct spans spans_of(const struct run *run, const struct critical_path *path) {
                                                      .node = run->scenario->node_count + operation->process,
                                                      .peer = NODE_NONE});
     snprintf(whole->name, sizeof whole->name, "%s",
-             is_to_endpoint ? run->scenario->design->endpoints[operation->offset - 1]
+             is_to_endpoint ? run->scenario->services.endpoints[operation->offset - 1]
                             : operation_name((enum operation_kind)operation->kind));
     add_path(&growing, &path->segments, 0, operation->completed);
     for (uint32_t i = 0; i < path->side_calls.count; i++) {
         add_side_call(&growing, &path->side_calls.items[i]);
     }
-    if (path->work.task_count > 0) {
-        design_spans_add(run, &path->work, &growing.spans);
+    if (path->work != NULL) {
+        trace_additions[0]->add_spans(run, path->work, &growing.spans);
     }
     return growing.spans;
 }

@@ -1,10 +1,12 @@
 /* Runs that forget what they have measured, and runs that judge a share of their keys: each is compared with the run
  * that keeps everything. */
-#include "sim/design/journal.h"
 #include "sim/load/judged.h"
 #include "sim/measure/systems/model_metrics.h"
 #include "sim/run/run.h"
 #include "tests/runs/toy.h"
+#ifndef CORE_ALONE
+#include "sim/ext/services/design/journal.h"
+#endif
 
 #include <stdio.h>
 #include <string.h>
@@ -123,7 +125,9 @@ START_TEST(a_share_of_the_keys_changes_neither_the_run_nor_its_usual_metrics) {
     struct run *lean = run_execute(some, &(struct run_options){.is_lean = true});
     expect_same(whole, lean, is_of_all_keys);
     expect_same(kept, lean, NULL);
+#ifndef CORE_ALONE
     ck_assert_uint_gt(journal_of(lean->cluster)->last_change, 80000);
+#endif
     ck_assert_int_eq(lean->verdict, VERDICT_HOLDS);
     ck_assert_uint_eq(load_history(kept->load)->count, load_count(whole->load));
     /* 500 of 5,000 keys, with a standard deviation of 21. */

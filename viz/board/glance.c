@@ -1,13 +1,11 @@
 #include "viz/board/glance.h"
 
 #include "sim/base/memory.h"
-#include "sim/design/journal.h"
 #include "sim/run/words/fault_words.h"
+#include "viz/run/additions.h"
 
 #include <stdlib.h>
 #include <string.h>
-
-enum { SMALL_BACKLOG = 10 };
 
 static enum node_state state_under(const struct run *run, const struct fault_occurrence *occurrence) {
     return fault_does(run, occurrence, HARM_DOWN)                  ? NODE_IS_DOWN
@@ -82,35 +80,6 @@ static void take_calls(struct glance *glance) {
     }
 }
 
-static void take_backlogs(struct glance *glance, const struct journal *journal) {
-    int64_t *backlogs = memory_new(journal->design->table_count, sizeof *backlogs);
-    for (uint32_t i = 0; i < journal->sample_count && journal->samples[i].at <= glance->at; i++) {
-        const struct journal_sample *sample = &journal->samples[i];
-        if (sample->kind == SAMPLE_BACKLOG) {
-            struct glance_system *system = &glance->systems[journal->design->tables[sample->subject].system];
-            system->backlog_since = system->backlog < SMALL_BACKLOG ? sample->at : system->backlog_since;
-            system->backlog += (double)(sample->value - backlogs[sample->subject]);
-            system->backlog_before =
-                sample->at <= glance->architecture->from ? system->backlog : system->backlog_before;
-            backlogs[sample->subject] = sample->value;
-        }
-    }
-    for (uint32_t i = 0; i < journal->design->system_count; i++) {
-        struct glance_system *system = &glance->systems[i];
-        system->has_backlog = system->backlog >= SMALL_BACKLOG && system->backlog >= system->asked / 2;
-    }
-    free(backlogs);
-}
-
-static void take_threads(struct glance *glance, const struct journal *journal) {
-    for (uint32_t i = 0; i < journal->task_count && journal->tasks[i].arrived <= glance->at; i++) {
-        const struct task_record *it = &journal->tasks[i];
-        if (it->origin == TASK_CALLED && it->began > glance->at && it->ended > glance->at) {
-            glance->systems[journal->design->handlers[it->handler].system].without_thread++;
-        }
-    }
-}
-
 struct glance glance_at(const struct run *run, const struct readings *readings, sim_time at) {
     const struct scenario *scenario = run->scenario;
     const struct history *history = load_history(run->load);
@@ -127,12 +96,12 @@ struct glance glance_at(const struct run *run, const struct readings *readings, 
     take_faults(&glance);
     for (uint32_t i = 0; i < scenario->system_count; i++) {
         glance.systems[i].part = &glance.architecture->parts[glance.first_system + i];
+        glance.systems[i].consumer = UINT32_MAX;
         take_nodes(&glance, i);
     }
     take_calls(&glance);
-    if (journal_of(run->cluster) != NULL) {
-        take_backlogs(&glance, journal_of(run->cluster));
-        take_threads(&glance, journal_of(run->cluster));
+    FOR_ADDITIONS(it, picture_additions, add_to_glance) {
+        (*it)->add_to_glance(&glance);
     }
     return glance;
 }

@@ -16,6 +16,7 @@ struct glance_system {
     double asked, failed, waiting;        /* calls to it: per second, the share that fails, and those still open */
     bool has_waiting;                     /* they take longer than a second */
     double without_thread;                /* requests that wait for a thread of a service */
+    uint32_t consumer;                    /* the first service that consumes from it; UINT32_MAX: none */
     double backlog, backlog_before;       /* of its topics and lists: now, and at the beginning of that second */
     sim_time backlog_since;               /* when the backlog was last small */
     bool has_backlog;                     /* consumers are at least half a second behind */

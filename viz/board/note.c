@@ -1,10 +1,9 @@
 #include "viz/board/note.h"
 
-#include "sim/design/design.h"
+#include "sim/run/additions.h"
 #include "sim/run/words/fault_words.h"
 #include "sim/run/words/link_words.h"
 #include "sim/run/words/names.h"
-#include "viz/board/hot_key.h"
 
 static const char *name_of(const struct glance *glance, uint32_t system) {
     return glance->run->scenario->systems[system].name;
@@ -34,21 +33,11 @@ static const struct fault_occurrence *recent_loss(const struct glance *glance, u
     return NULL;
 }
 
-static uint32_t consumer_of(const struct glance *glance, uint32_t system) {
-    const struct service_design *design = glance->run->scenario->design;
-    for (uint32_t i = 0; design != NULL && i < design->table_count; i++) {
-        if (design->tables[i].system == system && design->tables[i].consumer_count > 0) {
-            return design->handlers[design->tables[i].consumers[0]].system;
-        }
-    }
-    return UINT32_MAX;
-}
-
 /* A log gives a lost consumer's partitions to others only when its session ends. */
 static bool tell_session(const struct glance *glance, uint32_t system, struct note *note) {
     const struct glance_system *it = &glance->systems[system];
     const sim_time session = system_time_parameter(&glance->run->scenario->systems[system], "session_timeout");
-    const uint32_t consumer = consumer_of(glance, system);
+    const uint32_t consumer = it->consumer;
     const struct fault_occurrence *loss = consumer != UINT32_MAX ? recent_loss(glance, consumer, session) : NULL;
     if (session == 0 || loss == NULL || !it->has_backlog || it->backlog < it->backlog_before) {
         return false;
@@ -159,7 +148,7 @@ static bool tell_blame(const struct glance *glance, uint32_t system, bool needs_
         from->model == NULL
             ? phrase_of("requests")
             : phrase_of("%s from %s to %s",
-                        consumer_of(glance, call->from - glance->first_system) == system ? "messages" : "calls",
+                        glance->systems[call->from - glance->first_system].consumer == system ? "messages" : "calls",
                         from->name, is_wide ? glance->run->scenario->systems[system].name : "it");
     const struct phrase effect =
         architecture_waits(call) ? phrase_of("%s %s wait", phrase_count(call->waiting).text, calls.text)
@@ -206,7 +195,7 @@ static bool tell_fault(const struct glance *glance, uint32_t system, struct note
 
 static bool tell_backlog(const struct glance *glance, uint32_t system, struct note *note) {
     const struct glance_system *it = &glance->systems[system];
-    const uint32_t consumer = consumer_of(glance, system);
+    const uint32_t consumer = it->consumer;
     if (!it->has_backlog || consumer == UINT32_MAX) {
         return false;
     }
@@ -253,7 +242,8 @@ static struct phrase find_cause(const void *context, const struct run *run, stru
             return sentence_of_note(run, &note, at);
         }
     }
-    return needs_reason ? phrase_of("%s", "") : hot_key_words(run, period);
+    return needs_reason ? phrase_of("%s", "")
+                        : cause_added(run, (struct cause_question){.kind = CAUSE_IN_KEYS, .period = period}).words;
 }
 
 struct sentence sentence_with_notes(const struct run *run, const struct run_account *account,

@@ -1,6 +1,9 @@
 viz_sources += files(
   'capacity/load_curves.c', 'capacity/load_rows.c',
   'reproductions/reproduced.c',
+  'services/addition.c',
+  'services/design_architecture.c',
+  'services/design_glance.c',
   'services/html_design.c',
   'workbench/before_after.c',
   'workbench/board.c',

@@ -2,11 +2,11 @@
 
 #include "sim/base/memory.h"
 #include "sim/caller/node_calls.h"
-#include "sim/design/journal.h"
 #include "sim/format/format_value.h"
 #include "sim/load/feed_sample.h"
 #include "sim/measure/evidence.h"
 #include "sim/run/words/system_words.h"
+#include "viz/run/additions.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -71,7 +71,7 @@ void architecture_reading_free(struct architecture_reading *reading) {
     }
 }
 
-static void add_note(struct architecture_part *part, bool is_bad, const char *value, const char *words) {
+void architecture_add_note(struct architecture_part *part, bool is_bad, const char *value, const char *words) {
     if (part->note_count < ARCHITECTURE_MOST_NOTES) {
         struct architecture_note *note = &part->notes[part->note_count++];
         snprintf(note->text, sizeof note->text, "%s%s", value, words);
@@ -89,12 +89,11 @@ static void add_no_leader(struct architecture_part *part) {
 
 /* ---- Calls ---- */
 
-static double seconds_of(const struct architecture *architecture) {
+double architecture_seconds(const struct architecture *architecture) {
     return fact_seconds(architecture->until - architecture->from);
 }
 
-/* Several dependencies between the same two systems count as one call. */
-static struct architecture_call *call_between(struct architecture *architecture, uint32_t from, uint32_t to) {
+struct architecture_call *architecture_call_between(struct architecture *architecture, uint32_t from, uint32_t to) {
     for (uint32_t i = 0; i < architecture->call_count; i++) {
         if (architecture->calls[i].from == from && architecture->calls[i].to == to) {
             return &architecture->calls[i];
@@ -106,41 +105,14 @@ static struct architecture_call *call_between(struct architecture *architecture,
     return call;
 }
 
-/* The consumer that has this dependency for its polls; NULL: none. */
-static const struct handler *consumer_of(const struct service_design *design, uint32_t system, uint32_t use) {
-    const struct service *service = design != NULL ? design->services[system] : NULL;
-    for (uint32_t i = 0; service != NULL && i < service->handler_count; i++) {
-        const struct handler *handler = &design->handlers[service->first_handler + i];
-        if (handler->endpoint == 0 && handler->use == use) {
-            return handler;
+static bool add_line_of_extension(struct architecture *architecture, const struct run *run, uint32_t system,
+                                  uint32_t use) {
+    FOR_ADDITIONS(it, picture_additions, add_line) {
+        if ((*it)->add_line(architecture, run, system, use)) {
+            return true;
         }
     }
-    return NULL;
-}
-
-/* Whether it is a dependency of a service that none of its steps needs. */
-static bool is_unused(const struct service_design *design, uint32_t system, uint32_t use) {
-    bool is_needed = design == NULL || design->services[system] == NULL;
-    for (uint32_t i = 0; !is_needed && i < design->step_count; i++) {
-        is_needed = design->steps[i].use == use && design->handlers[design->steps[i].handler].system == system;
-    }
-    return !is_needed;
-}
-
-/* Counts the times that a handler ended in this part of the run. */
-static struct architecture_call runs_of(const struct architecture *architecture, const struct run *run,
-                                        const struct handler *handler) {
-    const struct journal *journal = journal_of(run->cluster);
-    struct architecture_call runs = {0};
-    for (uint32_t i = 0; i < journal->task_count && journal->tasks[i].arrived <= architecture->until; i++) {
-        const struct task_record *task = &journal->tasks[i];
-        if (&journal->design->handlers[task->handler] == handler && task->origin <= TASK_MESSAGE &&
-            task->ended > architecture->from && task->ended <= architecture->until) {
-            runs.rate++;
-            runs.failed += task->result != RESULT_OK && task->result != RESULT_REJECTED;
-        }
-    }
-    return runs;
+    return false;
 }
 
 /* `failed` holds a number of calls until it is converted to a share. */
@@ -151,21 +123,15 @@ static void add_calls(struct architecture *architecture, uint32_t first_system, 
         const struct system_config *system = &run->scenario->systems[s];
         for (uint32_t i = 0; i < system->use_count; i++, next++) {
             const struct node_call_counts *from = &before->calls[next], *to = &after->calls[next];
-            const struct handler *consumer = consumer_of(run->scenario->design, s, i);
-            if (consumer != NULL) { /* the line follows the messages, not the polls */
-                const struct architecture_call runs = runs_of(architecture, run, consumer);
+            const bool is_settled = add_line_of_extension(architecture, run, s, i);
+            if (!is_settled && system->uses[i].system != UINT32_MAX) {
                 struct architecture_call *call =
-                    call_between(architecture, first_system + system->uses[i].system, first_system + s);
-                call->rate += runs.rate;
-                call->failed += runs.failed;
-            } else if (system->uses[i].system != UINT32_MAX && !is_unused(run->scenario->design, s, i)) {
-                struct architecture_call *call =
-                    call_between(architecture, first_system + s, first_system + system->uses[i].system);
+                    architecture_call_between(architecture, first_system + s, first_system + system->uses[i].system);
                 call->rate += (double)(to->calls - from->calls);
                 call->failed += (double)(to->failed + to->unknown - from->failed - from->unknown);
                 call->waiting += (double)to->open;
-                architecture->parts[call->to].asked +=
-                    (double)(to->calls - to->unasked - from->calls + from->unasked) / seconds_of(architecture);
+                architecture->parts[call->to].asked += (double)(to->calls - to->unasked - from->calls + from->unasked) /
+                                                       architecture_seconds(architecture);
             }
         }
     }
@@ -177,7 +143,7 @@ static void add_connections(struct architecture *architecture, uint32_t first_sy
     for (uint32_t from = first_system; from < architecture->part_count; from++) {
         for (uint32_t to = first_system; to < architecture->part_count; to++) {
             if (parts[to].is_server && !parts[from].is_server && strcmp(parts[from].model, parts[to].model) == 0) {
-                call_between(architecture, from, to);
+                architecture_call_between(architecture, from, to);
             }
         }
     }
@@ -213,8 +179,8 @@ static double add_operations(struct architecture_call *call, const struct archit
 static void add_waiting(struct architecture_part *clients, const struct architecture_call *call, double usual) {
     char value[AXIS_LABEL_BYTES];
     if (call->waiting >= LEAST_WAITING) {
-        add_note(clients, call->waiting > 3 * usual, format_value(value, sizeof value, UNIT_COUNT, call->waiting),
-                 " wait");
+        architecture_add_note(clients, call->waiting > 3 * usual,
+                              format_value(value, sizeof value, UNIT_COUNT, call->waiting), " wait");
     }
 }
 
@@ -259,12 +225,13 @@ static void add_clients(struct architecture *architecture, const struct run *run
                                                .rejected = rejected_share(architecture, run, w)};
             if (part->rejected > 0) {
                 char share[AXIS_LABEL_BYTES];
-                add_note(part, false,
-                         format_value(share, sizeof share, UNIT_SHARE, part->rejected * (1 - call.failed / call.rate)),
-                         " rejected");
+                architecture_add_note(
+                    part, false,
+                    format_value(share, sizeof share, UNIT_SHARE, part->rejected * (1 - call.failed / call.rate)),
+                    " rejected");
             }
-            add_waiting(part, &call, time / seconds_of(architecture));
-            *call_between(architecture, call.from, call.to) = call;
+            add_waiting(part, &call, time / architecture_seconds(architecture));
+            *architecture_call_between(architecture, call.from, call.to) = call;
         }
     }
     for (uint32_t i = 0; i < architecture->call_count; i++) { /* systems come after all clients */
@@ -276,23 +243,7 @@ static void make_rates(struct architecture *architecture) {
     for (uint32_t i = 0; i < architecture->call_count; i++) {
         struct architecture_call *call = &architecture->calls[i];
         call->failed = call->rate > 0 ? call->failed / call->rate : 0;
-        call->rate /= seconds_of(architecture);
-    }
-}
-
-/* What a queue has served includes polls and acknowledgements, which have no lines. */
-static void leave_out_polls(struct architecture *architecture, uint32_t first_system,
-                            const struct service_design *design) {
-    for (uint32_t t = 0; design != NULL && t < design->table_count; t++) {
-        uint32_t part = first_system + design->tables[t].system;
-        double served = 0;
-        for (uint32_t i = 0; i < architecture->call_count; i++) {
-            const struct architecture_call *call = &architecture->calls[i];
-            served += call->to == part ? call->rate * (1 - call->failed) : 0;
-        }
-        if (design->tables[t].consumer_count > 0) {
-            architecture->parts[part].served = served;
-        }
+        call->rate /= architecture_seconds(architecture);
     }
 }
 
@@ -357,23 +308,13 @@ static const struct {
     {"transactions", "transactions.wait.time.p50", " wait for a lock", UNIT_SECONDS},
 };
 
-/* The greatest backlog of the system's topics that services consume. A log itself only knows what its consumers have
- * fetched, and not what they have finished. False: it has no such topic. */
 static bool find_backlog(const struct run *run, uint32_t system, const struct window *window, double *greatest) {
-    const struct service_design *design = run->scenario->design;
-    bool has_any = false;
-    for (uint32_t i = 0; design != NULL && i < design->table_count; i++) {
-        const struct design_table *table = &design->tables[i];
-        char *name = memory_format("%s/backlog.max", table->name);
-        double value;
-        if (table->system == system && table->has_offsets && table->consumer_count > 0 &&
-            measures_value(run->measures, name, window, &value) && (!has_any || value > *greatest)) {
-            *greatest = value;
-            has_any = true;
+    FOR_ADDITIONS(it, picture_additions, find_backlog) {
+        if ((*it)->find_backlog(run, system, window, greatest)) {
+            return true;
         }
-        free(name);
     }
-    return has_any;
+    return false;
 }
 
 static void add_model_note(struct architecture_part *part, const struct architecture *architecture,
@@ -387,10 +328,10 @@ static void add_model_note(struct architecture_part *part, const struct architec
             (find_backlog(run, system, &window, &value) ||
              measures_value_of(run->measures, system, model_notes[i].metric, &window, &value))) {
             bool is_share = model_notes[i].unit == UNIT_SHARE;
-            add_note(part, false,
-                     is_share ? architecture_print_share(text, sizeof text, value)
-                              : format_value(text, sizeof text, model_notes[i].unit, value),
-                     model_notes[i].words);
+            architecture_add_note(part, false,
+                                  is_share ? architecture_print_share(text, sizeof text, value)
+                                           : format_value(text, sizeof text, model_notes[i].unit, value),
+                                  model_notes[i].words);
         }
     }
 }
@@ -405,52 +346,16 @@ static void add_busy(struct architecture_part *part, const struct architecture *
         cores += line.has_service ? line.cores : 0;
         const double time = fact_seconds(after->core_times[node] - before->core_times[node]);
         busy += time;
-        if (line.has_service && time / line.cores / seconds_of(architecture) > part->most_busy) {
-            part->most_busy = time / line.cores / seconds_of(architecture);
+        if (line.has_service && time / line.cores / architecture_seconds(architecture) > part->most_busy) {
+            part->most_busy = time / line.cores / architecture_seconds(architecture);
             part->busiest = node;
         }
     }
     if (cores > 0) {
-        double share = busy / cores / seconds_of(architecture);
+        double share = busy / cores / architecture_seconds(architecture);
         part->busy = share;
         part->is_saturated = share >= 0.95;
-        add_note(part, part->is_saturated, architecture_print_share(text, sizeof text, share), " busy");
-    }
-}
-
-/* Names the handlers of a service. Its consumers count as served, like its endpoints. */
-static void add_handlers(struct architecture_part *part, const struct architecture *architecture, const struct run *run,
-                         const struct service *service) {
-    for (uint32_t i = 0; i < service->handler_count; i++) {
-        const struct handler *handler = &run->scenario->design->handlers[service->first_handler + i];
-        const struct architecture_call runs = runs_of(architecture, run, handler);
-        char rate[AXIS_LABEL_BYTES], words[AXIS_LABEL_BYTES + 2];
-        if (handler->endpoint == 0) {
-            part->served += (runs.rate - runs.failed) / seconds_of(architecture);
-            add_note(part, false, "consumes ", strrchr(handler->name, '.') + 1);
-        } else {
-            snprintf(words, sizeof words, " %s",
-                     format_value(rate, sizeof rate, UNIT_RATE, runs.rate / seconds_of(architecture)));
-            add_note(part, false, handler->name, words);
-        }
-    }
-}
-
-/* Names the steps on a system's tables and topics: "read links". */
-static void add_steps(struct architecture_part *part, const struct service_design *design, uint32_t system) {
-    for (uint32_t t = 0; t < design->table_count; t++) {
-        const struct design_table *table = &design->tables[t];
-        uint32_t kinds = 0;
-        for (uint32_t i = 0; i < design->step_count && table->system == system && table->kind != TABLE_PROVIDER; i++) {
-            kinds |= (uint32_t)(design->steps[i].table == t) << design->steps[i].kind;
-        }
-        for (uint32_t kind = 0; kind < STEP_KIND_COUNT; kind++) {
-            char verb[16];
-            if ((kinds >> kind & 1) != 0) {
-                snprintf(verb, sizeof verb, "%s ", step_kind_name((enum step_kind)kind));
-                add_note(part, false, verb, strrchr(table->name, '.') + 1);
-            }
-        }
+        architecture_add_note(part, part->is_saturated, architecture_print_share(text, sizeof text, share), " busy");
     }
 }
 
@@ -489,12 +394,12 @@ static void add_systems(struct architecture *architecture, const struct run *run
                                            .looks = &architecture->looks[system->first_node],
                                            .first_node = system->first_node,
                                            .count = system->nodes,
-                                           .served = (double)served / seconds_of(architecture)};
+                                           .served = (double)served / architecture_seconds(architecture)};
         snprintf(part->kind, sizeof part->kind, "%.63s", kinds[s].text);
         if (fact_is_real_server(run->scenario, s)) {
             part->is_server = true;
             part->served = sent_rate(run->scenario, s, before, after);
-            add_note(part, false, "messages sent", "");
+            architecture_add_note(part, false, "messages sent", "");
         }
         if (system->model->has_leader && system->nodes > 1 && !has_leader(part)) {
             add_no_leader(part);
@@ -503,12 +408,6 @@ static void add_systems(struct architecture *architecture, const struct run *run
             add_model_note(part, architecture, run, s);
         }
         add_busy(part, architecture, run, before, after);
-        const struct service_design *design = run->scenario->design;
-        if (design != NULL && design->services[s] != NULL) {
-            add_handlers(part, architecture, run, design->services[s]);
-        } else if (design != NULL) {
-            add_steps(part, design, s);
-        }
     }
     free(kinds);
 }
@@ -532,7 +431,9 @@ struct architecture *architecture_between(const struct run *run, const struct ar
     add_calls(architecture, first_system, run, before, after);
     add_connections(architecture, first_system);
     make_rates(architecture);
-    leave_out_polls(architecture, first_system, scenario->design);
+    FOR_ADDITIONS(it, picture_additions, finish_architecture) {
+        (*it)->finish_architecture(architecture, run);
+    }
     return architecture;
 }
 
@@ -591,7 +492,7 @@ struct architecture *architecture_with_nodes(const struct architecture *architec
         }
         for (uint32_t k = 0; k < from->note_count; k++) {
             if (!from->notes[k].is_about_leader) {
-                add_note(part, from->notes[k].is_bad, from->notes[k].text, "");
+                architecture_add_note(part, from->notes[k].is_bad, from->notes[k].text, "");
             }
         }
     }

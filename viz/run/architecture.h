@@ -83,4 +83,12 @@ bool architecture_is_cause(const struct architecture *architecture, uint32_t par
 /* Formats a share with as many digits as it needs: "12%", "0.31%", "99.95%" or "< 0.1%". Returns `text`. */
 const char *architecture_print_share(char *text, size_t size, double share);
 
+/* ---- For extensions, while the architecture is built ---- */
+
+double architecture_seconds(const struct architecture *architecture);
+void architecture_add_note(struct architecture_part *part, bool is_bad, const char *value, const char *words);
+/* Adds the call if it is new. Several dependencies between the same two systems count as one call. Until all calls are
+ * added, `rate` and `failed` hold numbers of calls. */
+struct architecture_call *architecture_call_between(struct architecture *architecture, uint32_t from, uint32_t to);
+
 #endif

@@ -5,7 +5,6 @@
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
 #include "sim/base/units.h"
-#include "sim/design/journal.h"
 #include "sim/measure/cut_off.h"
 #include "sim/measure/evidence.h"
 #include "sim/measure/feeds/fan_out.h"
@@ -15,6 +14,7 @@
 #include "sim/run/words/names.h"
 #include "sim/scenario/regions.h"
 #include "viz/canvas/theme.h"
+#include "viz/run/additions.h"
 #include "viz/run/fact_sides.h"
 #include "viz/run/request_marks.h"
 
@@ -271,7 +271,6 @@ bool fact_is_real_server(const struct scenario *scenario, uint32_t system) {
 
 static void take_inner_work(struct facts *facts, const struct run *run) {
     const struct scenario *scenario = run->scenario;
-    const struct journal *journal = scenario->design != NULL ? journal_of(run->cluster) : NULL;
     const double seconds = fmax(fact_seconds(run->ended), 1e-9);
     for (uint32_t s = 0; s < scenario->system_count; s++) {
         const struct system_config *system = &scenario->systems[s];
@@ -281,37 +280,6 @@ static void take_inner_work(struct facts *facts, const struct run *run) {
             facts->nodes[id].rate = is_server ? (double)NAN : (double)cluster_served(run->cluster, id) / seconds;
         }
     }
-    for (uint32_t i = 0; journal != NULL && i < journal->task_count; i++) {
-        const struct task_record *task = &journal->tasks[i];
-        if (journal->design->handlers[task->handler].endpoint == 0 && task->origin <= TASK_MESSAGE &&
-            task->ended != SIM_NEVER) {
-            facts->nodes[task->node].is_inner = true;
-            facts->nodes[task->node].rate += 1 / seconds;
-        }
-    }
-}
-
-/* If there are too many endpoints, the least requested ones share the last entry. */
-static void take_endpoints(struct facts *facts, const struct service_design *design) {
-    uint32_t *requests = memory_new(design->endpoint_count + 1, sizeof *requests), called = 0;
-    for (uint32_t i = 0; i < facts->operation_count; i++) {
-        const struct operation *operation = &facts->operations[i];
-        called += operation->kind == OP_REQUEST && operation->offset > 0 && requests[operation->offset]++ == 0;
-    }
-    const uint32_t most = called <= FACT_MOST_ENDPOINTS ? called : FACT_MOST_ENDPOINTS - 1;
-    for (uint32_t e = 1; e <= design->endpoint_count; e++) {
-        uint32_t place = 0;
-        for (uint32_t k = 1; k <= design->endpoint_count; k++) {
-            place += requests[k] > requests[e] || (k < e && requests[k] == requests[e]);
-        }
-        if (place < most) {
-            facts->endpoints[facts->endpoint_count++] = (struct fact_endpoint){design->endpoints[e - 1], e};
-        }
-    }
-    if (most < called) {
-        facts->endpoints[facts->endpoint_count++] = (struct fact_endpoint){"other endpoints", 0};
-    }
-    free(requests);
 }
 
 static void take_leaderships(struct facts *facts, const struct run *run) {
@@ -323,17 +291,6 @@ static void take_leaderships(struct facts *facts, const struct run *run) {
         }
     }
     facts->was_led = facts->leadership_count > 0;
-}
-
-static void take_backlog(struct facts *facts, const struct run *run) {
-    if (run->scenario->design == NULL) {
-        return;
-    }
-    const struct course course = course_of(run, NULL);
-    if (course.has_backlog) {
-        facts->course = memory_new(1, sizeof *facts->course);
-        *facts->course = course;
-    }
 }
 
 static void take_fan_out(struct facts *facts, const struct run *run) {
@@ -359,11 +316,10 @@ struct facts *facts_of_events(struct run *run) {
 
 struct facts *facts_of_run(struct run *run) {
     struct facts *facts = facts_of_events(run);
-    take_backlog(facts, run);
     facts_take_hanging(facts);
     take_inner_work(facts, run);
-    if (run->scenario->design != NULL) {
-        take_endpoints(facts, run->scenario->design);
+    FOR_ADDITIONS(it, picture_additions, add_to_facts) {
+        (*it)->add_to_facts(facts, run);
     }
     take_stale_reads(facts, run);
     facts_take_staleness(facts, metric_of_run, run);

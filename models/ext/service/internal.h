@@ -3,8 +3,8 @@
 #define MODELS_SERVICE_INTERNAL_H
 
 #include "models/ext/scaling/autoscaler.h"
-#include "sim/design/journal.h"
-#include "sim/design/wait_graph.h"
+#include "sim/ext/services/design/journal.h"
+#include "sim/ext/services/design/wait_graph.h"
 
 enum { TIMER_WAKE, TIMER_TICK, TIMER_SCALE };
 

@@ -2,7 +2,7 @@
  * it uses that step's connection; only a transaction inside another one needs a second. */
 #include "models/ext/service/internal.h"
 
-#include "sim/design/nesting.h"
+#include "sim/ext/services/design/nesting.h"
 
 #include <assert.h>
 

@@ -1,4 +1,4 @@
-/* A service runs the lists of steps that a scenario gives it (sim/design/design.h). */
+/* A service runs the lists of steps that a scenario gives it (sim/ext/services/design/design.h). */
 #ifndef MODELS_SERVICE_SERVICE_H
 #define MODELS_SERVICE_SERVICE_H
 

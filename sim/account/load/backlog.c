@@ -1,13 +1,12 @@
 #include "sim/account/load/backlog.h"
 
-#include "sim/account/load/later_work.h"
+#include "sim/account/additions.h"
 #include "sim/account/load/load_dial.h"
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/load/judged.h"
 #include "sim/machine/work.h"
 #include "sim/measure/messages/messages.h"
-#include "sim/measure/messages/published.h"
 #include "sim/measure/systems/pending_items.h"
 
 #include <assert.h>
@@ -29,7 +28,6 @@ struct gauge {
 
 struct backlogs {
     const struct run *run;
-    const struct journal *journal; /* NULL: the run has no services */
     struct interval loaded;
     sim_time times[MOST_LOOKS];
     uint32_t looks;
@@ -84,9 +82,8 @@ sim_time backlogs_end(const struct scenario *scenario) {
 struct backlogs *backlogs_new(const struct run *run) {
     struct backlogs *backlogs = memory_new(1, sizeof *backlogs);
     backlogs->run = run;
-    backlogs->journal = journal_of(run->cluster);
     backlogs->loaded = loaded_time(run->scenario);
-    backlogs->counts[GAUGE_TABLE] = backlogs->journal != NULL ? backlogs->journal->design->table_count : 0;
+    backlogs->counts[GAUGE_TABLE] = run->scenario->services.table_count;
     backlogs->counts[GAUGE_MESSAGES] = backlogs->counts[GAUGE_CORES] = run->scenario->system_count;
     backlogs->counts[GAUGE_CLIENTS] = 1;
     backlogs->counts[GAUGE_FOLLOWERS] = run->scenario->system_count;
@@ -117,30 +114,6 @@ void backlogs_free(struct backlogs *backlogs) {
     free(backlogs->asked);
     free(backlogs->log_ends);
     free(backlogs);
-}
-
-/* Lists that no step takes from are data, and not work. */
-static bool is_taken_from(const struct service_design *design, uint32_t table) {
-    for (uint32_t i = 0; i < design->step_count; i++) {
-        if (design->steps[i].kind == STEP_TAKE && design->steps[i].table == table) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Topics are counted after the run, because only then is it known which of their messages were dropped. */
-static double table_level(const struct journal *journal, uint32_t index) {
-    const struct design_table *table = &journal->design->tables[index];
-    uint32_t ranks = table->kind == TABLE_TOPIC ? 0 : table->consumer_count;
-    if (table->kind == TABLE_LISTS) {
-        ranks = is_taken_from(journal->design, index) ? 1 : 0;
-    }
-    double level = 0;
-    for (uint32_t rank = 0; rank < ranks; rank++) {
-        level = fmax(level, (double)journal_backlog(journal, index, rank));
-    }
-    return level;
 }
 
 /* The entries that only the leader has. The level stays while no follower gets any: that is a fault, and not load. */
@@ -187,7 +160,9 @@ void backlogs_look(struct backlogs *backlogs) {
     }
     backlogs->times[backlogs->looks++] = now;
     for (uint32_t table = 0; table < backlogs->counts[GAUGE_TABLE]; table++) {
-        backlogs->gauges[GAUGE_TABLE][table].levels[look] = table_level(backlogs->journal, table);
+        FOR_ADDITIONS(it, account_additions, table_level) {
+            backlogs->gauges[GAUGE_TABLE][table].levels[look] = (*it)->table_level(run, table);
+        }
     }
     for (node_id node = 0; node < cluster_node_count(run->cluster); node++) {
         backlogs->gauges[GAUGE_CORES][cluster_system_of(run->cluster, node)].levels[look] +=
@@ -222,23 +197,24 @@ static void add_wait(const struct backlogs *backlogs, struct gauge *gauge, sim_t
     }
 }
 
-static void count_published(struct backlogs *backlogs) {
-    const struct journal *journal = backlogs->journal;
-    struct published published = published_trace(journal);
-    for (uint32_t i = 0; i < published.count; i++) {
-        const struct published_fate *fate = &published.fates[i];
-        const struct change_record *change = &journal->changes[fate->change - 1];
-        if (!later_work_is_gone(journal, fate)) {
-            add_wait(backlogs, &backlogs->gauges[GAUGE_TABLE][journal->design->steps[change->step].table],
-                     change->applied, fate->handled > 0 ? fate->at : SIM_NEVER);
+static void count_published(void *context, uint32_t table, struct interval waited) {
+    struct backlogs *backlogs = context;
+    assert(table < backlogs->counts[GAUGE_TABLE]);
+    add_wait(backlogs, &backlogs->gauges[GAUGE_TABLE][table], waited.from, waited.until);
+}
+
+bool backlogs_have_consumers(const struct scenario *scenario) {
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        if (scenario->workloads[i].consumers.count > 0) {
+            return true;
         }
     }
-    free(published.fates);
+    return false;
 }
 
 static void count_sent(struct backlogs *backlogs) {
     const struct run *run = backlogs->run;
-    if (!later_work_has_consumers(run->scenario)) {
+    if (!backlogs_have_consumers(run->scenario)) {
         return;
     }
     const struct messages *messages = measures_messages(run->measures);
@@ -422,8 +398,8 @@ static struct phrase growth_words(const struct backlogs *backlogs, enum gauge_ki
     bool is_sampled = kind == GAUGE_MESSAGES;
     char rate[48];
     if (kind == GAUGE_TABLE) {
-        name = phrase_of("the backlog of %s", backlogs->journal->design->tables[index].name);
-        is_sampled = backlogs->journal->design->tables[index].kind == TABLE_TOPIC;
+        name = phrase_of("the backlog of %s", run->scenario->services.tables[index].name);
+        is_sampled = run->scenario->services.tables[index].is_topic;
     } else if (kind == GAUGE_MESSAGES) {
         name = phrase_of("the backlog of %s", run->scenario->systems[index].name);
     } else if (kind == GAUGE_CORES) {
@@ -439,7 +415,9 @@ static struct phrase growth_words(const struct backlogs *backlogs, enum gauge_ki
 
 struct backlog_growth backlogs_find_growth(struct backlogs *backlogs, bool is_full) {
     const struct calm calm = find_calm(backlogs);
-    count_published(backlogs);
+    FOR_ADDITIONS(it, account_additions, each_message) {
+        (*it)->each_message(backlogs->run, count_published, backlogs);
+    }
     count_sent(backlogs);
     count_pending(backlogs);
     for (uint32_t kind = 0; kind < GAUGE_KIND_COUNT && calm.count >= LEAST_LOOKS; kind++) {

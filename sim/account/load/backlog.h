@@ -33,6 +33,7 @@ double backlogs_last_level(const struct backlogs *backlogs, const struct backlog
 /* Likewise. Whether any backlog is clearly longer in the last quarter than in the first, whatever the reason is. */
 bool backlogs_have_risen(const struct backlogs *backlogs);
 
-sim_time backlogs_end(const struct scenario *scenario); /* of the load under which they are watched */
+sim_time backlogs_end(const struct scenario *scenario);        /* of the load under which they are watched */
+bool backlogs_have_consumers(const struct scenario *scenario); /* in its workloads */
 
 #endif

@@ -75,7 +75,9 @@ struct command_addition {
     enum exit_status (*act)(const struct command_moment *moment); /* it prints the message for a failure */
     void (*report)(enum report_place place, const struct run *run, const struct report_style *style, FILE *to);
     void (*add_causes)(const struct run *run, bool is_whole, struct text *lines); /* for the report's part "Why" */
-    bool (*explain)(const char *name, const struct description *to);              /* false: it does not know the name */
+    /* Names the endpoints that have their own rows of latencies, as their metrics begin: "get", "api/get". */
+    void (*each_endpoint)(const struct run *run, void (*visit)(void *context, const char *name), void *context);
+    bool (*explain)(const char *name, const struct description *to); /* false: it does not know the name */
     const char *(*ci_job)(void); /* the ending of the name of the job that suits this folder; "": none */
     /* A scenario whose errors contain `lack` is valid, but cannot run here. `need` says what it needs. */
     const char *lack, *need;

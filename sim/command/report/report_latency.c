@@ -1,8 +1,8 @@
 #include "sim/command/report/report_latency.h"
 
 #include "sim/account/service/setting.h"
+#include "sim/command/base/additions.h"
 #include "sim/command/base/table.h"
-#include "sim/design/design.h"
 #include "sim/load/judged.h"
 #include "sim/measure/feeds/pages.h"
 
@@ -28,12 +28,17 @@ struct latency_table {
 
 /* The rows of endpoints replace that of requests, and the name of an endpoint hides a kind's metrics. */
 static bool has_row(const struct run *run, enum operation_kind kind) {
-    const struct service_design *design = run->scenario->design;
+    const struct service_outline *services = &run->scenario->services;
     const char *name = operation_name(kind);
     if (!measures_has_kind(run->measures, kind) || measures_is_other_name(run->measures, FILTER_ANY, kind)) {
         return false;
     }
-    return design == NULL || (kind != OP_REQUEST && design_find_endpoint(design, name, strlen(name)) == 0);
+    for (uint32_t i = 0; i < services->endpoint_count; i++) {
+        if (strcmp(services->endpoints[i], name) == 0) {
+            return false;
+        }
+    }
+    return run->scenario->design == NULL || kind != OP_REQUEST;
 }
 
 static bool has_parts(const struct run *run) {
@@ -69,7 +74,8 @@ static void add_row(struct latency_table *table, const char *label, const char *
     table_end_row(&table->cells);
 }
 
-static void add_rows(struct latency_table *table, const char *operation) {
+static void add_rows(void *context, const char *operation) {
+    struct latency_table *table = context;
     const struct scenario *scenario = table->run->scenario;
     add_row(table, operation, operation);
     for (uint32_t i = 0; scenario->workload_count > 1 && i < scenario->workload_count && i < MOST_WORKLOADS; i++) {
@@ -79,7 +85,6 @@ static void add_rows(struct latency_table *table, const char *operation) {
 }
 
 void report_latencies(const struct run *run, const struct report_style *style, FILE *to) {
-    const struct service_design *design = run->scenario->design;
     struct latency_table table = {.run = run, .has_parts = has_parts(run)};
     if (load_count(run->load) == 0) {
         return;
@@ -91,13 +96,8 @@ void report_latencies(const struct run *run, const struct report_style *style, F
         }
     }
     table_end_row(&table.cells);
-    for (uint32_t i = 0; design != NULL && i < design->handler_count; i++) {
-        struct text name = {0};
-        if (design->handlers[i].endpoint != 0) {
-            handler_words(design, &design->handlers[i], &name);
-            add_rows(&table, name.bytes);
-        }
-        text_free(&name);
+    FOR_ADDITIONS(it, command_additions, each_endpoint) {
+        (*it)->each_endpoint(run, add_rows, &table);
     }
     for (enum operation_kind kind = 0; kind < OPERATION_COUNT; kind++) {
         if (has_row(run, kind)) {

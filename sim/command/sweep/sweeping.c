@@ -5,7 +5,6 @@
 #include "sim/command/base/progress.h"
 #include "sim/command/base/requirements.h"
 #include "sim/command/base/stopped.h"
-#include "sim/design/design.h"
 #include "sim/format/json_write.h"
 #include "sim/host/cores.h"
 #include "sim/host/stop.h"
@@ -135,10 +134,10 @@ static bool is_window(const struct scenario *scenario, const char *name) {
 static bool is_owner(const struct scenario *scenario, const char *name, size_t length, struct text *all) {
     uint32_t first_system = scenario->workload_count, first_table = first_system + scenario->system_count;
     bool is_found = false;
-    for (uint32_t i = 0; i < first_table + (scenario->design != NULL ? scenario->design->table_count : 0); i++) {
+    for (uint32_t i = 0; i < first_table + scenario->services.table_count; i++) {
         const char *owner = i < first_system  ? scenario->workloads[i].name
                             : i < first_table ? scenario->systems[i - first_system].name
-                                              : scenario->design->tables[i - first_table].name;
+                                              : scenario->services.tables[i - first_table].name;
         text_add(all, "%s%s", all->length > 0 && owner[0] != '\0' ? ", " : "", owner);
         is_found = is_found || (strlen(owner) == length && strncmp(owner, name, length) == 0);
     }

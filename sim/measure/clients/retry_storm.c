@@ -1,7 +1,7 @@
 #include "sim/measure/clients/retry_storm.h"
 
 #include "sim/base/memory.h"
-#include "sim/design/journal.h"
+#include "sim/measure/additions.h"
 #include "sim/measure/internal.h"
 
 #include <stdlib.h>
@@ -149,24 +149,12 @@ static double larger(double a, double b) {
     return a > b ? a : b;
 }
 
-/* The share of a service's threads on this node that requests held in the period; 0 if they are unlimited. */
 static double threads_busy(const struct cluster *cluster, node_id node, struct interval period) {
-    const struct journal *journal = journal_of(cluster);
-    const uint32_t system = cluster_system_of(cluster, node);
-    if (journal == NULL || journal->design->services[system] == NULL) {
-        return 0;
-    }
-    const struct service_params *params = cluster_system(cluster, system)->params;
     double busy = 0;
-    for (uint32_t i = 0; i < journal->task_count && params->threads > 0; i++) {
-        const struct task_record *task = &journal->tasks[i];
-        if (task->node == node && task->origin == TASK_CALLED) {
-            const double time = (double)(task->ended < period.until ? task->ended : period.until) -
-                                larger((double)task->began, (double)period.from);
-            busy += larger(time, 0) / (double)params->threads;
-        }
+    FOR_ADDITIONS(it, metric_additions, threads_busy) {
+        busy = larger(busy, (*it)->threads_busy(cluster, node, period));
     }
-    return busy / (double)(period.until - period.from);
+    return busy;
 }
 
 /* The busiest node of a system before the first cause, and since the last one. False if a node is still down: then the

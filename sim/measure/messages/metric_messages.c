@@ -2,8 +2,8 @@
  * consumers, they cover the messages that its consumers should get. For a workload without consumers, they cover the
  * messages that it sent. The metrics of the whole run also cover the messages between services. */
 #include "sim/base/memory.h"
+#include "sim/measure/additions.h"
 #include "sim/measure/clients/operations.h"
-#include "sim/measure/messages/published.h"
 #include "sim/measure/value.h"
 
 #include <stdlib.h>
@@ -41,9 +41,7 @@ static bool is_counted(const struct query *query, const struct message_fate *fat
     }
 }
 
-/* Whether a message can show what the metric counts. One that was neither accepted nor received cannot be lost, and one
- * that was never received cannot come twice or late. */
-static bool is_evidence(const struct query *query, bool is_accepted, bool is_received) {
+bool value_is_evidence(const struct query *query, bool is_accepted, bool is_received) {
     switch (query->argument) {
     case MESSAGES_LOST:
         return is_accepted || is_received;
@@ -56,51 +54,6 @@ static bool is_evidence(const struct query *query, bool is_accepted, bool is_rec
     }
 }
 
-static bool is_published_chosen(const struct query *query, const struct journal *journal,
-                                const struct published_fate *fate) {
-    return (query->filter.system == FILTER_ANY || query->filter.system == published_system(journal, fate)) &&
-           window_has(query->filter.window, journal->changes[fate->change - 1].sent);
-}
-
-static bool is_published_counted(const struct query *query, const struct journal *journal,
-                                 const struct published_fate *fate) {
-    bool is_known = true;
-    switch (query->argument) {
-    case MESSAGES_LOST:
-        return fate->handled == 0 && !fate->is_running && !published_is_held(journal, fate, &is_known) && is_known;
-    case MESSAGES_DOUBLED:
-        return fate->handled > 1;
-    case MESSAGES_BEGUN_AGAIN:
-        return fate->cut > 0 && fate->handled + fate->cut > 1;
-    case MESSAGES_REORDERED:
-        return fate->is_late;
-    case MESSAGES_WAITING:
-        return fate->handled == 0 && (fate->is_running || published_is_held(journal, fate, &is_known));
-    default:
-        return true;
-    }
-}
-
-/* NULL if the run has no services, or the query is about one workload. */
-static const struct journal *journal_for(const struct query *query) {
-    return query->filter.workload == FILTER_ANY ? journal_of(query->measures->cluster) : NULL;
-}
-
-static void count_of_services(const struct query *query, uint32_t *count, uint32_t *wanted) {
-    const struct journal *journal = journal_for(query);
-    struct published published = published_trace(journal);
-    if (query->argument == MESSAGES_REORDERED) {
-        published_mark_late(journal, &published);
-    }
-    for (uint32_t i = 0; i < published.count; i++) {
-        if (is_published_chosen(query, journal, &published.fates[i])) {
-            *count += is_evidence(query, true, published.fates[i].handled + published.fates[i].cut > 0);
-            *wanted += is_published_counted(query, journal, &published.fates[i]);
-        }
-    }
-    free(published.fates);
-}
-
 bool value_messages(const struct query *query, double *value) {
     const struct messages *messages = measures_messages(query->measures);
     bool is_by_sender = only_sends(query);
@@ -109,11 +62,13 @@ bool value_messages(const struct query *query, double *value) {
         const struct message_fate *fate = &messages->fates[i];
         if (is_chosen(query, messages, fate, is_by_sender)) {
             const struct operation *sent = &query->filter.evidence->history->operations[fate->sent];
-            count += is_evidence(query, sent->outcome == OUTCOME_OK, fate->handled + fate->cut > 0);
+            count += value_is_evidence(query, sent->outcome == OUTCOME_OK, fate->handled + fate->cut > 0);
             wanted += is_counted(query, fate, sent);
         }
     }
-    count_of_services(query, &count, &wanted);
+    FOR_ADDITIONS(it, metric_additions, count_messages) {
+        (*it)->count_messages(query, &count, &wanted);
+    }
     *value = wanted;
     return count > 0 || wanted > 0;
 }
@@ -125,8 +80,7 @@ struct ages {
     struct timings waits; /* the same, if the query asks what the end cuts off */
 };
 
-/* `until` is SIM_NEVER for a message that still waits. */
-static void add_age(const struct query *query, struct ages *ages, sim_time sent, sim_time until) {
+void value_add_age(const struct query *query, struct ages *ages, sim_time sent, sim_time until) {
     const int64_t age = (until != SIM_NEVER ? until : query->filter.evidence->ended) - sent;
     if (query->cut_off != NULL) {
         timings_add(&ages->waits, query->measures, sent, until);
@@ -155,22 +109,9 @@ static void add_of_workloads(const struct query *query, struct ages *ages) {
         const struct message_fate *fate = &messages->fates[i];
         if ((fate->handled > 0 || fate->state == MESSAGE_WAITS) && is_chosen(query, messages, fate, is_by_sender)) {
             sim_time until = fate->handled > 0 ? operations[fate->at].completed : SIM_NEVER;
-            add_age(query, ages, operations[fate->sent].invoked, until);
+            value_add_age(query, ages, operations[fate->sent].invoked, until);
         }
     }
-}
-
-static void add_of_services(const struct query *query, struct ages *ages) {
-    const struct journal *journal = journal_for(query);
-    struct published published = published_trace(journal);
-    for (uint32_t i = 0; i < published.count; i++) {
-        const struct published_fate *fate = &published.fates[i];
-        if (is_published_chosen(query, journal, fate)) {
-            sim_time until = fate->handled > 0 ? fate->at : SIM_NEVER;
-            add_age(query, ages, journal->changes[fate->change - 1].sent, until);
-        }
-    }
-    free(published.fates);
 }
 
 /* Messages that are still waiting count with their current age. Otherwise a backlog that never drains would not
@@ -178,7 +119,9 @@ static void add_of_services(const struct query *query, struct ages *ages) {
 bool value_delivery(const struct query *query, double *value) {
     struct ages ages = {0};
     add_of_workloads(query, &ages);
-    add_of_services(query, &ages);
+    FOR_ADDITIONS(it, metric_additions, add_ages) {
+        (*it)->add_ages(query, &ages);
+    }
     cut_off_waits(query->cut_off, &ages.waits, query->argument, "messages still wait");
     return take_statistic(query, &ages, value);
 }
@@ -188,7 +131,8 @@ bool value_delivery(const struct query *query, double *value) {
 bool value_is_of_consumers(const struct query *query) {
     struct filter of_workloads = {query->filter.evidence, NULL, OP_HANDLE, FILTER_ANY, FILTER_ANY};
     return query->filter.kind == OP_HANDLE && query->filter.system == FILTER_ANY &&
-           published_has_consumers(journal_for(query)) && !lazy_occurs(query->measures, &of_workloads);
+           query->filter.workload == FILTER_ANY && query->measures->evidence.config->services_consume &&
+           !lazy_occurs(query->measures, &of_workloads);
 }
 
 bool value_consumers_latency(const struct query *query, double *value) {

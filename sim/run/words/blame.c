@@ -76,7 +76,8 @@ static double measure_violation(const struct run_symptom *symptom, const struct 
 }
 
 static struct expectation expectation_of(const struct scenario *scenario, const struct run_check *check) {
-    struct expectation expectation = {.kind = EXPECT_CHECK, .subject = check->name, .about = check->about};
+    struct expectation expectation = {
+        .kind = EXPECT_CHECK, .subject = check->name, .about = check->about, .about_text = check->about_text};
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {
         if (scenario->expectations[i].within > 0 && text_is_same(scenario->expectations[i].subject, check->name)) {
             expectation.within = scenario->expectations[i].within;

@@ -1,7 +1,6 @@
 #include "sim/run/words/check_scope.h"
 
 #include "sim/check/checks.h"
-#include "sim/design/design.h"
 #include "sim/run/claims.h"
 #include "sim/scenario/read/usual_feed.h"
 
@@ -12,7 +11,7 @@ static bool is_about(const struct run *run, const struct run_check *check, uint3
     const struct scenario *scenario = run->scenario;
     const struct check *row = check_find(check->name);
     if (check->about != NULL) {
-        return scenario->design->services[system] != NULL;
+        return scenario->systems[system].is_service;
     }
     if (row->owner == CHECK_OF_SYSTEM || row->evidence == CHECK_MACHINES) {
         return check->system == system;

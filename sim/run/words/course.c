@@ -1,9 +1,9 @@
 #include "sim/run/words/course.h"
 
 #include "sim/base/memory.h"
-#include "sim/design/journal.h"
 #include "sim/load/feed_sample.h"
 #include "sim/measure/quantile.h"
+#include "sim/run/additions.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -120,29 +120,11 @@ static void take_requests(struct course *course, const struct run *run, const bo
     free(times);
 }
 
-static void take_backlog(struct course *course, const struct journal *journal) {
-    int64_t *backlogs = memory_new(journal->design->table_count, sizeof *backlogs), total = 0;
-    const struct journal_sample *sample = journal->samples;
-    for (uint32_t i = 0, next = 0; i < COURSE_SLICES; i++) {
-        int64_t most = total;
-        for (; next < journal->sample_count && sample[next].at < course_time(course, i + 1); next++) {
-            if (sample[next].kind == SAMPLE_BACKLOG) {
-                total += sample[next].value - backlogs[sample[next].subject];
-                backlogs[sample[next].subject] = sample[next].value;
-                most = total > most ? total : most;
-            }
-        }
-        course->slices[i].backlog = (double)most;
-        course->has_backlog = course->has_backlog || most > 0;
-    }
-    free(backlogs);
-}
-
 struct course course_of(const struct run *run, const bool *has_waited) {
     struct course course = {.duration = run->scenario->duration, .started = course_started(run)};
     take_requests(&course, run, has_waited);
-    if (journal_of(run->cluster) != NULL) {
-        take_backlog(&course, journal_of(run->cluster));
+    FOR_ADDITIONS(it, result_additions, add_to_course) {
+        (*it)->add_to_course(run, &course);
     }
     return course;
 }

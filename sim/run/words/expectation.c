@@ -1,6 +1,5 @@
 #include "sim/run/words/expectation.h"
 
-#include "sim/design/design.h"
 #include "sim/measure/metric.h"
 
 #include <stdio.h>
@@ -96,7 +95,7 @@ static const char *judged_verb_of(const struct run_expectation *judged) {
 static void add_words(const struct expectation *expectation, const char *verb, struct text *out) {
     text_add(out, "%s%s", expectation->kind == EXPECT_SOMETIMES ? "sometimes " : "", expectation->subject);
     if (expectation->about != NULL) {
-        text_add(out, " %s", expectation->about->text);
+        text_add(out, " %s", expectation->about_text);
     }
     text_add(out, "%s", verb);
     if (expectation->kind == EXPECT_METRIC) {

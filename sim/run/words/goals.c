@@ -1,7 +1,6 @@
 #include "sim/run/words/goals.h"
 
 #include "sim/base/memory.h"
-#include "sim/design/design.h"
 #include "sim/run/words/check_words.h"
 #include "sim/run/words/expectation.h"
 #include "sim/run/words/metric_words.h"
@@ -113,7 +112,7 @@ struct phrase goal_reached_words(const struct run_expectation *judged) {
 
 static bool names_check(const struct expectation *goal, const struct run_check *check) {
     return goal->kind == EXPECT_CHECK && strcmp(goal->subject, check->name) == 0 &&
-           (goal->about != NULL && check->about != NULL ? strcmp(goal->about->text, check->about->text) == 0
+           (goal->about != NULL && check->about != NULL ? strcmp(goal->about_text, check->about_text) == 0
                                                         : goal->about == NULL);
 }
 

@@ -1,6 +1,5 @@
 #include "sim/run/words/phrase.h"
 
-#include "sim/design/design.h"
 #include "sim/format/format_value.h"
 #include "sim/scenario/scenario.h"
 
@@ -37,8 +36,8 @@ struct phrase phrase_capital(const char *text, const struct scenario *names) {
     for (uint32_t i = 0; names != NULL && i < names->system_count; i++) {
         is_name = is_name || begins_with_name(text, names->systems[i].name);
     }
-    for (uint32_t i = 0; names != NULL && names->design != NULL && i < names->design->endpoint_count; i++) {
-        is_name = is_name || begins_with_name(text, names->design->endpoints[i]);
+    for (uint32_t i = 0; names != NULL && i < names->services.endpoint_count; i++) {
+        is_name = is_name || begins_with_name(text, names->services.endpoints[i]);
     }
     if (!is_name) {
         phrase.text[0] = (char)toupper((unsigned char)text[0]);

@@ -1,6 +1,5 @@
 #include "sim/run/words/sentence.h"
 
-#include "sim/measure/messages/published.h"
 #include "sim/run/additions.h"
 #include "sim/run/words/blame.h"
 #include "sim/run/words/check_words.h"
@@ -372,22 +371,6 @@ static void tell_success(const struct run *run, const struct course *course, str
     }
 }
 
-/* No client waits for consumers, so the table does not show their repeats. With a check of them, they are either
- * harmless or a broken goal. */
-static void add_repeats(const struct run *run, struct sentence *it) {
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        if (run->checks[i].about != NULL && text_has_word("exactly-once at-most-once", run->checks[i].name)) {
-            return;
-        }
-    }
-    const uint32_t doubled = it->tone == TONE_GOOD ? published_repeats(journal_of(run->cluster)) : 0;
-    if (doubled > 0) {
-        it->rest =
-            phrase_fill(", but {} {message runs|messages run} twice", phrase_count(doubled).text, doubled == 1, "");
-        it->tone = TONE_PLAIN;
-    }
-}
-
 /* ---- The whole ---- */
 
 static bool tell_broken_goal(struct teller *teller) {
@@ -423,7 +406,9 @@ bool sentence_of_effect(const struct sentence_source *source, struct sentence *s
 struct sentence sentence_of_success(const struct sentence_source *source) {
     struct sentence sentence = {.tone = TONE_PLAIN};
     tell_success(source->run, source->course, &sentence);
-    add_repeats(source->run, &sentence);
+    FOR_ADDITIONS(addition, result_additions, add_to_sentence) {
+        (*addition)->add_to_sentence(source->run, &sentence);
+    }
     return sentence;
 }
 

@@ -3,7 +3,6 @@
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/machine/family.h"
-#include "sim/measure/clients/request_start.h"
 #include "sim/run/words/check_words.h"
 #include "sim/run/words/course.h"
 #include "sim/run/words/fault_words.h"
@@ -424,8 +423,8 @@ static void add_named_operations(const struct run *run, struct draft *draft) {
 static sim_time first_named_request(const struct run *run) {
     sim_time first = SIM_NEVER;
     for (uint32_t i = 0; i < run->check_count; i++) {
-        uint64_t id = run->checks[i].result.requests[0];
-        sim_time start = id != 0 ? requests_start(run->measures, id) : SIM_NEVER;
+        const struct check_result *result = &run->checks[i].result;
+        sim_time start = result->requests[0] != 0 ? result->request_began : SIM_NEVER;
         first = start < first ? start : first;
     }
     return first != SIM_NEVER ? first : 0;

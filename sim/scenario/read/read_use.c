@@ -1,5 +1,4 @@
 /* Dependencies between systems: which system serves which dependency of a model, and how it is called. */
-#include "sim/design/design.h"
 #include "sim/machine/cluster.h"
 #include "sim/scenario/read/reader.h"
 
@@ -253,7 +252,7 @@ static struct use_config read_use(struct reader *reader, const cJSON *item, cons
         /* A node that calls on behalf of a client waits as long as the client does. */
         reading.policy.deadline = SIM_NEVER;
     }
-    read_late_replies(reader, item, system_is_service(system), &reading.policy);
+    read_late_replies(reader, item, system->is_service, &reading.policy);
     reading.policy.hides_deadline = !reading.passes_deadline;
     const char *text = name == NULL ? NULL : reader_text(reader, name, use_type.what);
     use.system = text == NULL ? UINT32_MAX : reader_system(reader, name, text);

@@ -238,11 +238,11 @@ void region_list_complete_zones(struct region_list *list, uint32_t listed) {
 /* ---- Names in use ---- */
 
 /* Cloud regions come before cities, so that a city means the cloud region there that the scenario also names. */
-enum pass { PASS_CLOUD_REGIONS, PASS_OTHERS, PASS_COUNT };
+enum list_pass { PASS_CLOUD_REGIONS, PASS_OTHERS, PASS_COUNT };
 
 struct walk {
     struct region_list *list;
-    enum pass pass;
+    enum list_pass pass;
     const cJSON *systems;
     bool is_other_design; /* its names count, so that all designs have one network, but they stay as they are */
 };
@@ -349,7 +349,7 @@ static void use_scenario(const struct walk *walk, const cJSON *root, const cJSON
 
 void region_list_add_used(struct region_list *list) {
     const struct source *source = list->reader->source;
-    for (enum pass pass = PASS_CLOUD_REGIONS; pass < PASS_COUNT; pass++) {
+    for (enum list_pass pass = PASS_CLOUD_REGIONS; pass < PASS_COUNT; pass++) {
         use_scenario(&(struct walk){list, pass, json_get(source->tree, "systems"), false}, source->tree,
                      source->designs);
     }

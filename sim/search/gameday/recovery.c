@@ -4,7 +4,6 @@
 #include "sim/account/service/table.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
-#include "sim/design/design.h"
 #include "sim/format/json.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
@@ -85,15 +84,6 @@ static void add_case(const struct scenario *scenario, struct recovery *recovery,
     }
 }
 
-static bool has_step(const struct service_design *design, uint32_t system, enum step_kind kind) {
-    for (uint32_t i = 0; design != NULL && i < design->step_count; i++) {
-        if (design->steps[i].kind == kind && design->handlers[design->steps[i].handler].system == system) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* A Kubernetes Service is not a machine, so it has no faults of its own. A slow node waits no longer than a fast one,
  * so a service that waits is paused. */
 static void add_faults(const struct scenario *scenario, struct recovery *recovery) {
@@ -106,10 +96,10 @@ static void add_faults(const struct scenario *scenario, struct recovery *recover
         add_case(scenario, recovery, RECOVERY_DELAY, i);
         if (system->has_key_service || system->has_costs ||
             dist_mean(system->has_request_service ? &system->request_service : &system->service) > 0 ||
-            has_step(scenario->design, i, STEP_COMPUTE)) {
+            system->has_compute_step) {
             add_case(scenario, recovery, RECOVERY_SLOW, i);
         }
-        if (has_step(scenario->design, i, STEP_WAIT)) {
+        if (system->has_wait_step) {
             add_case(scenario, recovery, RECOVERY_PAUSE, i);
         }
     }

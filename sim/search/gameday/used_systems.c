@@ -1,7 +1,7 @@
 #include "sim/search/gameday/used_systems.h"
 
 #include "sim/caller/node_calls.h"
-#include "sim/design/journal.h"
+#include "sim/search/trial/additions.h"
 
 #include <string.h>
 
@@ -22,17 +22,16 @@ static void mark(const struct scenario *scenario, uint32_t index, bool *is_used)
 
 void used_systems_mark(const struct run *run, bool *is_used) {
     const struct scenario *scenario = run->scenario;
-    const struct journal *journal = journal_of(run->cluster);
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
         mark(scenario, scenario->workloads[i].target, is_used);
     }
-    for (uint32_t i = 0; journal != NULL && i < journal->task_count; i++) {
-        if (journal->tasks[i].origin != TASK_CALLED || journal->tasks[i].id != 0) {
-            mark(scenario, journal->design->handlers[journal->tasks[i].handler].system, is_used);
-        }
-    }
     for (uint32_t s = 0; s < scenario->system_count; s++) {
         const struct system_config *system = &scenario->systems[s];
+        FOR_ADDITIONS(it, search_additions, has_worked) {
+            if ((*it)->has_worked(run, s)) {
+                mark(scenario, s, is_used);
+            }
+        }
         for (uint32_t i = 0; i < system->use_count; i++) {
             if (system->uses[i].system != UINT32_MAX && node_calls_counts(run->cluster, s, i).attempts > 0) {
                 mark(scenario, system->uses[i].system, is_used);

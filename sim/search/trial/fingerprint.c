@@ -1,6 +1,5 @@
 #include "sim/search/trial/fingerprint.h"
 
-#include "sim/design/design.h"
 #include "sim/machine/step_watcher.h"
 #include "sim/run/crash.h"
 #include "sim/run/words/expectation.h"
@@ -59,9 +58,9 @@ struct fingerprint fingerprint_of_bound(const struct run_expectation *broken) {
     return fingerprint;
 }
 
-static struct fingerprint fingerprint_of_subject(const char *check, const struct check_subject *about) {
+static struct fingerprint fingerprint_of_subject(const char *check, const char *about) {
     struct fingerprint fingerprint = {.text = ""};
-    snprintf(fingerprint.text, sizeof fingerprint.text, "%s: %s", check, about->text);
+    snprintf(fingerprint.text, sizeof fingerprint.text, "%s: %s", check, about);
     return fingerprint;
 }
 
@@ -72,7 +71,8 @@ int32_t fingerprint_asked_by(const struct fingerprint *fingerprint, const struct
         if (it->within > 0 && strcmp(it->subject, fingerprint_check_name(fingerprint, check, sizeof check)) == 0) {
             return (int32_t)i;
         }
-        if (it->about != NULL && strcmp(fingerprint_of_subject(it->subject, it->about).text, fingerprint->text) == 0) {
+        if (it->about != NULL &&
+            strcmp(fingerprint_of_subject(it->subject, it->about_text).text, fingerprint->text) == 0) {
             return (int32_t)i;
         }
     }
@@ -93,7 +93,7 @@ struct fingerprint fingerprint_of(const struct run *run) {
         return broken != NULL ? fingerprint_of_bound(broken) : fingerprint;
     }
     if (check->about != NULL) {
-        return fingerprint_of_subject(check->name, check->about);
+        return fingerprint_of_subject(check->name, check->about_text);
     }
     if (check->assertion != NULL) {
         snprintf(fingerprint.text, sizeof fingerprint.text, "%s: %.200s", check->name, check->assertion);

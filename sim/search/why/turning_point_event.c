@@ -6,10 +6,9 @@
 #include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
-#include "sim/design/journal.h"
 #include "sim/run/branch.h"
 #include "sim/run/words/story.h"
-#include "sim/search/why/event_words.h"
+#include "sim/search/trial/additions.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -26,10 +25,17 @@ struct happening {
     uint64_t first; /* its effects have this sequence or a later one */
     bool is_arrival;
     char text[TURNING_TEXT];
-    struct step_record
-        step; /* in a design: the last step that it began or, if it began none, the first that it ended */
-    bool has_step;
 };
+
+static void describe_event(const struct cluster *cluster, sim_time at, const struct event *event, char *text,
+                           size_t size) {
+    FOR_ADDITIONS(it, search_additions, describe_event) {
+        if ((*it)->describe_event(cluster, at, event, text, size)) {
+            return;
+        }
+    }
+    cluster_describe(cluster, at, event, text, size);
+}
 
 static void describe(void *context, sim_time now, const struct event *event, uint64_t hash) {
     struct happening *happening = context;
@@ -37,24 +43,12 @@ static void describe(void *context, sim_time now, const struct event *event, uin
     happening->at = now;
     happening->node = event->node;
     happening->is_arrival = load_is_arrival(event);
-    event_words(happening->cluster, now, event, happening->text, sizeof happening->text);
+    describe_event(happening->cluster, now, event, happening->text, sizeof happening->text);
 }
 
-static void see_step(void *context, const struct step_record *step) {
-    struct happening *happening = context;
-    if (!happening->has_step || step->ended == SIM_NEVER) {
-        happening->step = *step;
-        happening->has_step = true;
-    }
-}
-
-static void name_step(const struct service_design *design, struct happening *happening) {
-    const struct design_step *step = &design->steps[happening->step.step];
+static void name_step(const struct step_watch *steps, struct happening *happening) {
     size_t used = strlen(happening->text);
-    char id[ID_WORDS_BYTES];
-    snprintf(happening->text + used, sizeof happening->text - used, "; %s %s \"%s: %s\"",
-             id_words(id, happening->step.id), happening->step.ended == SIM_NEVER ? "begins" : "ends",
-             design->handlers[step->handler].name, step->text);
+    snprintf(happening->text + used, sizeof happening->text - used, "; %s", steps->words.text);
 }
 
 /* Adds the operation to the text, because it is only drawn when it begins. */
@@ -62,7 +56,7 @@ static void name_operation(const struct run *run, const struct operation *operat
     char asked[64];
     happening->node = cluster_node_count(run->cluster) + operation->process;
     if (run->scenario->workloads[operation->workload].kind == WORKLOAD_API) {
-        snprintf(asked, sizeof asked, "%.32s of key %" PRIu64, run->scenario->design->endpoints[operation->offset - 1],
+        snprintf(asked, sizeof asked, "%.32s of key %" PRIu64, run->scenario->services.endpoints[operation->offset - 1],
                  (uint64_t)operation->key);
     } else {
         operation_print((enum operation_kind)operation->kind, operation->key, asked, sizeof asked);
@@ -80,11 +74,9 @@ static void name_fault(const struct run *run, const struct fault_occurrence *occ
     snprintf(happening->text + used, sizeof happening->text - used, " and %s", does);
 }
 
-static void watch_steps(const struct run *run, step_observer observer, void *context) {
-    if (run->scenario->design != NULL) {
-        struct journal *journal = journal_of(run->cluster);
-        journal->observer = observer;
-        journal->observer_context = context;
+static void watch_steps(const struct run *run, struct step_watch *watch) {
+    FOR_ADDITIONS(it, search_additions, watch_steps) {
+        (*it)->watch_steps(run, watch);
     }
 }
 
@@ -92,17 +84,18 @@ static void watch_steps(const struct run *run, step_observer observer, void *con
 static bool step(struct run *run, struct happening *happening) {
     uint32_t operations = load_history(run->load)->count, faults = cluster_occurrence_count(run->cluster);
     *happening = (struct happening){.cluster = run->cluster, .first = world_next_sequence(run->world)};
+    struct step_watch steps = {.run = run};
     world_watch(run->world, describe, happening);
-    watch_steps(run, see_step, happening);
+    watch_steps(run, &steps);
     bool has_happened = run_advance(run, run->scenario->duration, 1) > 0;
-    watch_steps(run, NULL, NULL);
+    watch_steps(run, NULL);
     world_watch(run->world, NULL, NULL);
     if (happening->is_arrival && load_history(run->load)->count > operations) {
         name_operation(run, &load_history(run->load)->operations[operations], happening);
     } else if (cluster_occurrence_count(run->cluster) > faults) {
         name_fault(run, cluster_occurrence(run->cluster, faults), happening);
-    } else if (happening->has_step) {
-        name_step(run->scenario->design, happening);
+    } else if (steps.words.text[0] != '\0') {
+        name_step(&steps, happening);
     }
     return has_happened;
 }
@@ -128,7 +121,7 @@ static void collect(void *context, sim_time at, uint64_t order, const struct eve
         effects->items = memory_grow(effects->items, effects->count, sizeof *effects->items);
         struct effect *effect = &effects->items[effects->count++];
         *effect = (struct effect){.at = at, .order = order};
-        event_words(effects->cluster, at, event, effect->text, sizeof effect->text);
+        describe_event(effects->cluster, at, event, effect->text, sizeof effect->text);
     }
 }
 

@@ -1,7 +1,7 @@
 #include "viz/ext/workbench/boxes.h"
 
 #include "sim/base/memory.h"
-#include "sim/design/journal.h"
+#include "sim/ext/services/design/journal.h"
 #include "sim/run/words/course.h"
 #include "sim/run/words/fault_words.h"
 #include "sim/run/words/names.h"

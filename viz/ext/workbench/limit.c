@@ -2,8 +2,8 @@
 #include "viz/ext/workbench/finding.h"
 
 #include "sim/account/load/load_dial.h"
-#include "sim/design/nesting.h"
 #include "sim/ext/capacity/study/capacity.h"
+#include "sim/ext/services/design/nesting.h"
 #include "sim/format/json.h"
 #include "sim/run/words/metric_words.h"
 #include "sim/scenario/derive.h"

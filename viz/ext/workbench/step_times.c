@@ -2,7 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/ext/services/run/lock_waits.h"
-#include "sim/run/request_work.h"
+#include "sim/ext/services/run/request_work.h"
 #include "sim/run/words/phrase.h"
 
 #include <math.h>

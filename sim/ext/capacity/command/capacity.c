@@ -15,9 +15,9 @@
 #include "sim/command/base/terminal.h"
 #include "sim/command/report/report_findings.h"
 #include "sim/command/report/report_guesses.h"
-#include "sim/design/nesting.h"
 #include "sim/ext/capacity/command/capacity_feeds.h"
 #include "sim/ext/capacity/command/capacity_picture.h"
+#include "sim/ext/services/design/nesting.h"
 #include "sim/host/stop.h"
 #include "sim/study/sweep/grid.h"
 

@@ -2,12 +2,12 @@
 
 #include "sim/account/account.h"
 #include "sim/account/load/backlog.h"
-#include "sim/account/load/later_work.h"
 #include "sim/account/load/load_dial.h"
 #include "sim/base/memory.h"
 #include "sim/ext/capacity/study/feed_knee.h"
 #include "sim/ext/capacity/study/feed_posts.h"
 #include "sim/ext/capacity/study/knee.h"
+#include "sim/ext/services/account/later_work.h"
 #include "sim/format/json.h"
 #include "sim/host/stop.h"
 #include "sim/run/cut_off_doubt.h"

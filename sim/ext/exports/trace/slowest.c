@@ -1,7 +1,7 @@
 #include "sim/ext/exports/trace/slowest.h"
 
 #include "sim/base/memory.h"
-#include "sim/design/design.h"
+#include "sim/ext/services/design/design.h"
 #include "sim/trace/choose.h"
 
 #include <stdlib.h>

@@ -2,6 +2,7 @@
  * microseconds of simulated time. */
 #include "sim/base/units.h"
 #include "sim/ext/exports/trace/trace_json.h"
+#include "sim/ext/services/run/request_work.h"
 #include "sim/format/json_write.h"
 
 #include <inttypes.h>
@@ -48,9 +49,9 @@ static void add_operation(const struct run *run, const struct critical_path *pat
     char name[200], latency[32];
     units_print_duration(latency, sizeof latency, (double)(spans.items[0].until - spans.items[0].from) / 1e9);
     snprintf(name, sizeof name, "%s %u, %s", spans.items[0].name, path->index, latency);
-    if (path->work.task_count > 0) {
+    if (path->work != NULL) {
         char id[ID_WORDS_BYTES];
-        snprintf(name, sizeof name, "%.64s, %s, %s", spans.items[0].name, id_words(id, path->work.id), latency);
+        snprintf(name, sizeof name, "%.64s, %s, %s", spans.items[0].name, id_words(id, path->work->id), latency);
     }
     add_name(json, "process_name", process, 0, name);
     for (uint32_t i = 0; i < spans.count; i++) {

@@ -4,6 +4,7 @@
 #include "sim/base/memory.h"
 #include "sim/ext/exports/monitoring/epoch.h"
 #include "sim/ext/exports/trace/trace_json.h"
+#include "sim/ext/services/run/request_work.h"
 #include "sim/trace/sampling.h"
 
 #include <inttypes.h>
@@ -37,8 +38,8 @@ static void add_number(struct text *out, const char *separator, const char *key,
 static void add_operation(const struct run *run, const struct critical_path *path, struct text *out) {
     const struct operation *operation = &load_history(run->load)->operations[path->index];
     add_number(out, "", "spacelike.index", path->index);
-    if (path->work.task_count > 0) {
-        add_number(out, ", ", "spacelike.request", id_number(path->work.id));
+    if (path->work != NULL) {
+        add_number(out, ", ", "spacelike.request", id_number(path->work->id));
     }
     add_number(out, ", ", "spacelike.sequence", operation->sequence);
     add_number(out, ", ", "spacelike.key", operation->key);

@@ -4,8 +4,8 @@
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/caller/node_calls.h"
-#include "sim/design/journal.h"
 #include "sim/ext/learn/traces/learn.h"
+#include "sim/ext/services/design/journal.h"
 #include "sim/run/run.h"
 
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* Groups the visits into endpoints: by service and operation, and by whether they come from outside. */
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
-#include "sim/design/design.h"
 #include "sim/ext/learn/traces/learning.h"
+#include "sim/ext/services/design/design.h"
 
 #include <assert.h>
 #include <stdlib.h>

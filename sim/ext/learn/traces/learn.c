@@ -2,10 +2,10 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
-#include "sim/design/design.h"
 #include "sim/ext/learn/traces/compare.h"
 #include "sim/ext/learn/traces/queues.h"
 #include "sim/ext/learn/traces/recordings.h"
+#include "sim/ext/services/design/design.h"
 
 #include <inttypes.h>
 #include <math.h>

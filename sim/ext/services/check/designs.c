@@ -6,9 +6,10 @@
 #include "sim/check/additions.h"
 #include "sim/check/chances.h"
 #include "sim/check/linear/linear.h"
-#include "sim/design/wait_graph.h"
 #include "sim/ext/services/check/releases.h"
+#include "sim/ext/services/design/wait_graph.h"
 #include "sim/ext/services/measure/effects.h"
+#include "sim/ext/services/measure/request_start.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -759,6 +760,9 @@ struct check_result designs_check(const struct check *check, const struct check_
         check_tables(question, &result);
     } else {
         check_registers(check, question, &result);
+    }
+    if (result.requests[0] != 0) {
+        result.request_began = requests_start(question->measures, result.requests[0]);
     }
     return result;
 }

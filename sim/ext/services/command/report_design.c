@@ -3,7 +3,7 @@
 #include "sim/command/base/additions.h"
 #include "sim/command/base/table.h"
 #include "sim/command/report/report.h"
-#include "sim/design/design.h"
+#include "sim/ext/services/design/design.h"
 #include "sim/ext/services/run/consumer_troubles.h"
 #include "sim/ext/services/run/design_sheets.h"
 #include "sim/ext/services/run/failure_words.h"
@@ -120,4 +120,17 @@ static void add_causes(const struct run *run, bool is_whole, struct text *lines)
     consumer_troubles_add(run, lines);
 }
 
-const struct command_addition commands_of_services = {.report = report_at, .add_causes = add_causes};
+static void each_endpoint(const struct run *run, void (*visit)(void *context, const char *name), void *context) {
+    const struct service_design *design = run->scenario->design;
+    for (uint32_t i = 0; design != NULL && i < design->handler_count; i++) {
+        struct text name = {0};
+        if (design->handlers[i].endpoint != 0) {
+            handler_words(design, &design->handlers[i], &name);
+            visit(context, name.bytes);
+        }
+        text_free(&name);
+    }
+}
+
+const struct command_addition commands_of_services = {
+    .report = report_at, .add_causes = add_causes, .each_endpoint = each_endpoint};

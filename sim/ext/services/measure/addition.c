@@ -1,5 +1,7 @@
 /* What services add to the metrics. */
 #include "sim/ext/services/measure/design_metrics.h"
+#include "sim/ext/services/measure/journal_pass.h"
+#include "sim/ext/services/measure/metric_published.h"
 #include "sim/ext/services/measure/table_data.h"
 #include "sim/measure/additions.h"
 #include "sim/measure/value.h"
@@ -42,10 +44,41 @@ static bool value_of_services(const struct query *query, double *value) {
     return true;
 }
 
+static double larger(double a, double b) {
+    return a > b ? a : b;
+}
+
+/* The share of a service's threads on this node that requests held in the period; 0 if they are unlimited. */
+static double threads_busy(const struct cluster *cluster, node_id node, struct interval period) {
+    const struct journal *journal = journal_of(cluster);
+    const uint32_t system = cluster_system_of(cluster, node);
+    if (journal == NULL || journal->design->services[system] == NULL) {
+        return 0;
+    }
+    const struct service_params *params = cluster_system(cluster, system)->params;
+    double busy = 0;
+    for (uint32_t i = 0; i < journal->task_count && params->threads > 0; i++) {
+        const struct task_record *task = &journal->tasks[i];
+        if (task->node == node && task->origin == TASK_CALLED) {
+            const double time = (double)(task->ended < period.until ? task->ended : period.until) -
+                                larger((double)task->began, (double)period.from);
+            busy += larger(time, 0) / (double)params->threads;
+        }
+    }
+    return busy / (double)(period.until - period.from);
+}
+
 static const struct metric_table prefixed[] = {{"ENDPOINT.", endpoint_metrics, METRIC_OF_ENDPOINT},
                                                {"TABLE/", table_metrics, METRIC_OF_TABLE},
                                                {"SERVICE/", service_metrics, METRIC_OF_SERVICE},
                                                {"SERVICE/USE.", pool_metrics, METRIC_OF_POOL},
                                                {0}};
 
-const struct metric_addition metrics_of_services = {prefixed, find_row, design_metrics_each, value_of_services};
+const struct metric_addition metrics_of_services = {.tables = prefixed,
+                                                    .find = find_row,
+                                                    .each = design_metrics_each,
+                                                    .value = value_of_services,
+                                                    .take_records = journal_pass_take,
+                                                    .count_messages = metric_published_count,
+                                                    .add_ages = metric_published_add_ages,
+                                                    .threads_busy = threads_busy};

@@ -7,7 +7,7 @@
 #ifndef SIM_MEASURE_DESIGNS_DESIGN_METRICS_H
 #define SIM_MEASURE_DESIGNS_DESIGN_METRICS_H
 
-#include "sim/design/design.h"
+#include "sim/ext/services/design/design.h"
 #include "sim/measure/measure.h"
 
 /* Each ends with a NULL name. Their rows have no `value`. */

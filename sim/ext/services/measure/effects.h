@@ -3,8 +3,8 @@
 #ifndef SIM_MEASURE_DESIGNS_EFFECTS_H
 #define SIM_MEASURE_DESIGNS_EFFECTS_H
 
-#include "sim/design/journal.h"
-#include "sim/measure/clients/request_start.h"
+#include "sim/ext/services/design/journal.h"
+#include "sim/ext/services/measure/request_start.h"
 
 enum change_fate {
     FATE_NONE,    /* it was not applied */

@@ -1,11 +1,22 @@
-/* What services add to the results of a run. */
+/* What services record in a run, and add to its results. */
 #include "sim/ext/services/run/cause.h"
+#include "sim/ext/services/run/consumer_course.h"
 #include "sim/ext/services/run/failure_words.h"
 #include "sim/ext/services/run/handler_times.h"
+#include "sim/ext/services/run/hot_key.h"
 #include "sim/ext/services/run/lock_words.h"
+#include "sim/ext/services/run/subject_words.h"
 #include "sim/ext/services/run/summary_design.h"
 
 #include <string.h>
+
+static void begin_journal(struct run *run) {
+    if (run->scenario->design != NULL) {
+        struct journal *journal = journal_new(run->cluster, run->scenario->design);
+        journal->keeps_steps = run->options.keep_probes;
+        journal_judge_like(journal, run->load, run->options.is_lean);
+    }
+}
 
 static struct phrase period_cause_in_steps(const struct run *run) {
     struct design_times times = design_times_of(run);
@@ -48,6 +59,9 @@ static void find_cause(const struct run *run, const struct cause_question *quest
     case CAUSE_IN_CACHES:
         cause->words = cold_cache_words(run, question->period);
         break;
+    case CAUSE_IN_KEYS:
+        cause->words = hot_key_words(run, question->period);
+        break;
     case CAUSE_IN_STEPS:
         cause->words = period_cause_in_steps(run);
         break;
@@ -65,4 +79,10 @@ static void put_members(const struct run *run, const struct run_check *check, st
     }
 }
 
-const struct result_addition results_of_services = {.cause = find_cause, .put = put_members};
+const struct result_addition results_of_services = {.prepare = begin_journal,
+                                                    .cause = find_cause,
+                                                    .put = put_members,
+                                                    .word_check = subject_words,
+                                                    .put_ids = summary_add_ids,
+                                                    .add_to_course = consumer_course_add_backlog,
+                                                    .add_to_sentence = consumer_course_add_repeats};

@@ -1,8 +1,8 @@
 #include "sim/ext/services/run/consumer_troubles.h"
 
 #include "sim/base/memory.h"
-#include "sim/design/journal.h"
-#include "sim/measure/messages/published.h"
+#include "sim/ext/services/design/journal.h"
+#include "sim/ext/services/measure/published.h"
 #include "sim/run/words/phrase.h"
 
 #include <assert.h>

@@ -2,7 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
-#include "sim/design/nesting.h"
+#include "sim/ext/services/design/nesting.h"
 #include "sim/ext/services/run/handler_times.h"
 #include "sim/run/cut_off_doubt.h"
 #include "sim/run/words/course.h"

@@ -1,7 +1,7 @@
 #include "sim/ext/services/run/failure_words.h"
 
 #include "sim/ext/services/run/lock_words.h"
-#include "sim/run/request_work.h"
+#include "sim/ext/services/run/request_work.h"
 #include "sim/run/words/fault_words.h"
 #include "sim/run/words/storm_words.h"
 

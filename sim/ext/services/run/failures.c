@@ -1,8 +1,8 @@
 #include "sim/ext/services/run/failures.h"
 
 #include "sim/base/memory.h"
-#include "sim/design/nesting.h"
-#include "sim/run/request_work.h"
+#include "sim/ext/services/design/nesting.h"
+#include "sim/ext/services/run/request_work.h"
 #include "sim/run/words/fault_words.h"
 
 #include <stdlib.h>

@@ -5,7 +5,7 @@
 #ifndef SIM_RUN_FAILURES_H
 #define SIM_RUN_FAILURES_H
 
-#include "sim/design/journal.h"
+#include "sim/ext/services/design/journal.h"
 #include "sim/run/run.h"
 
 enum failure_reason {

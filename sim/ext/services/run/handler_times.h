@@ -6,7 +6,7 @@
 #ifndef SIM_RUN_HANDLER_TIMES_H
 #define SIM_RUN_HANDLER_TIMES_H
 
-#include "sim/run/request_work.h"
+#include "sim/ext/services/run/request_work.h"
 #include "sim/run/run.h"
 
 enum time_kind {

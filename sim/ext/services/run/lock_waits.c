@@ -2,7 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
-#include "sim/run/request_work.h"
+#include "sim/ext/services/run/request_work.h"
 
 #include <assert.h>
 #include <stdlib.h>

@@ -2,7 +2,7 @@
 #ifndef SIM_RUN_LOCK_WAITS_H
 #define SIM_RUN_LOCK_WAITS_H
 
-#include "sim/design/journal.h"
+#include "sim/ext/services/design/journal.h"
 #include "sim/run/run.h"
 
 struct lock_group {

@@ -2,7 +2,7 @@
 #ifndef SIM_RUN_WORDS_REQUEST_WORDS_H
 #define SIM_RUN_WORDS_REQUEST_WORDS_H
 
-#include "sim/run/request_work.h"
+#include "sim/ext/services/run/request_work.h"
 #include "sim/run/run.h"
 
 /* The client's operation with this id; NULL: it is a tick or a batch. */

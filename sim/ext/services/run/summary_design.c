@@ -129,3 +129,17 @@ void summary_add_story(const struct run *run, const struct run_check *check, str
     }
     request_story_free(&story);
 }
+
+void summary_add_ids(const struct check_result *result, struct json_writer *json) {
+    char id[ID_WORDS_BYTES];
+    json_begin_array(json, "keys");
+    for (uint32_t i = 0; i < result->key_count; i++) {
+        json_put_string(json, NULL, id_words(id, result->keys[i]));
+    }
+    json_end(json);
+    json_begin_array(json, "requests");
+    for (uint32_t i = 0; i < VERDICT_REQUESTS && result->requests[i] != 0; i++) {
+        json_put_string(json, NULL, id_words(id, result->requests[i]));
+    }
+    json_end(json);
+}

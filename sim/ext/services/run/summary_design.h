@@ -7,5 +7,6 @@
 
 void summary_add_handlers(const struct run *run, struct json_writer *json); /* "handlers", "failed_requests" */
 void summary_add_story(const struct run *run, const struct run_check *check, struct json_writer *json); /* "story" */
+void summary_add_ids(const struct check_result *result, struct json_writer *json); /* "keys", "requests" */
 
 #endif

@@ -39,7 +39,9 @@ static void doubt_batches(const struct reader *reader, struct text *doubts) {
 }
 
 static bool read_for_services(struct reader *reader, const struct reading_step *step) {
-    if (step->kind == READING_SYSTEMS) {
+    if (step->kind == READING_SYSTEM) {
+        step->system->is_service = system_is_service(step->system);
+    } else if (step->kind == READING_SYSTEMS) {
         read_services(reader, step->item);
     } else if (step->kind == READING_MIX) {
         return read_api(reader, step->item, step->workload);

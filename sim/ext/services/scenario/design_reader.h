@@ -3,7 +3,7 @@
 #ifndef SIM_SCENARIO_READ_DESIGN_READER_H
 #define SIM_SCENARIO_READ_DESIGN_READER_H
 
-#include "sim/design/design.h"
+#include "sim/ext/services/design/design.h"
 #include "sim/scenario/read/reader.h"
 
 /* The design while it is being filled. */
@@ -58,6 +58,9 @@ bool *names_reached(const struct design_reader *reading, uint32_t target); /* by
 
 /* ---- validate_design.c: the design as a whole, once its parts have no problems ---- */
 void validate_design(struct design_reader *reading);
+
+/* ---- outline_design.c: once the design is complete and has no problems ---- */
+void outline_design(struct reader *reader);
 
 /* ---- read_aim.c: "after" of a fault whose kind and targets have been read ---- */
 void read_aim(struct reader *reader, const cJSON *item, struct fault_config *fault);

@@ -133,6 +133,7 @@ void read_subject(struct reader *reader, const cJSON *item, const struct check *
     expectation->about = subject;
     if (about == CHECK_ABOUT_EFFECTS || about == CHECK_ABOUT_KEYS || about == CHECK_ABOUT_UPDATES) {
         subject->text = read_effects(reader->design, of, in, subject);
+        expectation->about_text = subject->text;
         if (about == CHECK_ABOUT_UPDATES && subject->table != DESIGN_NONE &&
             reader->design->tables[subject->table].kind != TABLE_VALUES) {
             reader_fail(reader, in, "found \"%s\"; expected a table of values, not a list or a topic", in->valuestring);
@@ -145,5 +146,6 @@ void read_subject(struct reader *reader, const cJSON *item, const struct check *
     } else {
         subject->text = read_two_endpoints(reader->design, of, subject);
     }
+    expectation->about_text = subject->text;
     reader_leave(reader, mark);
 }

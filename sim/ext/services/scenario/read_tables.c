@@ -142,5 +142,6 @@ void read_tables(struct reader *reader, const cJSON *tables) {
             number_topics(reading, i);
         }
         validate_design(reading);
+        outline_design(reader);
     }
 }

@@ -1,5 +1,5 @@
 /* Mistakes that only the whole design shows: a misspelt table, a topic without consumers, a cycle of calls. */
-#include "sim/design/nesting.h"
+#include "sim/ext/services/design/nesting.h"
 #include "sim/ext/services/scenario/design_reader.h"
 
 #include "sim/scenario/read/warnings.h"

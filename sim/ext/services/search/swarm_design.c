@@ -2,7 +2,7 @@
  * faults at random times and a mild load rarely meet. So faults wait for steps, the messages of services come late or
  * twice, and requests come in crowds that share a key. */
 #include "sim/base/units.h"
-#include "sim/design/design.h"
+#include "sim/ext/services/design/design.h"
 #include "sim/format/json.h"
 #include "sim/search/hunt/swarm_internal.h"
 

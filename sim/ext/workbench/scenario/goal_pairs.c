@@ -1,5 +1,5 @@
 /* Goals about work that is left half done, and the goals that a design should meet even if its text lacks them. */
-#include "sim/design/design.h"
+#include "sim/ext/services/design/design.h"
 #include "sim/ext/workbench/scenario/actions.h"
 
 enum { MOST_PAIRS = 12, MOST_TABLES = 40 /* that are considered */ };

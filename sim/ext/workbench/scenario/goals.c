@@ -1,6 +1,6 @@
 /* Goals: the expectations of a scenario. */
-#include "sim/design/design.h"
-#include "sim/design/nesting.h"
+#include "sim/ext/services/design/design.h"
+#include "sim/ext/services/design/nesting.h"
 #include "sim/ext/workbench/scenario/actions.h"
 #include "sim/format/json_rewrite.h"
 #include "sim/load/history.h"

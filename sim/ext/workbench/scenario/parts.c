@@ -1,6 +1,6 @@
 #include "sim/ext/workbench/scenario/parts.h"
 
-#include "sim/design/design.h"
+#include "sim/ext/services/design/design.h"
 #include "sim/scenario/like.h"
 #include "sim/scenario/product_name.h"
 

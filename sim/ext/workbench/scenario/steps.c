@@ -1,5 +1,5 @@
 /* Adding, moving, nesting and removing steps. */
-#include "sim/design/nesting.h"
+#include "sim/ext/services/design/nesting.h"
 #include "sim/ext/workbench/scenario/actions.h"
 #include "sim/scenario/setting.h"
 

@@ -2,7 +2,7 @@
 
 #include "sim/account/service/table.h"
 #include "sim/base/memory.h"
-#include "sim/design/design.h"
+#include "sim/ext/services/design/design.h"
 #include "sim/format/json.h"
 #include "sim/run/words/course.h"
 #include "sim/run/words/goals.h"
