@@ -26,11 +26,7 @@ enum leader_level {
 enum leader_switch { LEADER_SWITCH_CATCH_UP, LEADER_SWITCH_AT_ONCE };
 enum leader_standby { LEADER_STANDBY_ANY, LEADER_STANDBY_NAMED, LEADER_STANDBY_STRICT };
 enum leader_replay { LEADER_REPLAY_COMMITTED, LEADER_REPLAY_RECEIVED, LEADER_REPLAY_FLUSHED };
-enum leader_bug {
-    LEADER_BUG_NONE,
-    LEADER_BUG_S01,
-    LEADER_BUG_S02
-}; /* rows of the table of known bugs of real systems */
+enum leader_bug { LEADER_BUG_NONE, LEADER_BUG_S01, LEADER_BUG_S02 }; /* results/bugs shows each of them */
 
 struct leader_params {
     int32_t replication; /* enum leader_replication */

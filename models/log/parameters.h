@@ -12,7 +12,7 @@ enum {
 enum lg_acks { LG_ACKS_NONE, LG_ACKS_LEADER, LG_ACKS_ALL };
 enum lg_rebalance { LG_EAGER, LG_COOPERATIVE };
 
-/* Bugs that a scenario can turn on. K02 and so on name rows in the table of known bugs of real systems. */
+/* Bugs that a scenario can turn on. results/bugs has a scenario and a story for each. */
 enum lg_bug { LG_BUG_NONE, LG_BUG_K02, LG_BUG_K04, LG_BUG_K05, LG_BUG_K06, LG_BUG_K07, LG_BUG_K08 };
 
 struct lg_params {

@@ -12,7 +12,7 @@ struct grant_basis;
 struct paxos;
 struct px_report;
 
-/* Deliberate bugs. P01 and so on are rows in the table of known bugs in real systems. */
+/* Deliberate bugs. results/bugs has a scenario and a story for each. */
 enum px_bug {
     PX_BUG_NONE,
     PX_BUG_P01,

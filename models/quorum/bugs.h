@@ -10,7 +10,7 @@
 struct quorum;
 struct quorum_data;
 
-/* Deliberate bugs: rows in the table of known bugs in real systems. */
+/* Deliberate bugs. results/bugs has a scenario and a story for each. */
 enum quorum_bug {
     QUORUM_BUG_NONE,
     QUORUM_BUG_Q01,

@@ -14,7 +14,7 @@ struct rf_append;
 struct rf_snapshot;
 struct rf_vote;
 
-/* Deliberate bugs. R01 and so on are rows in the table of known bugs in real systems. */
+/* Deliberate bugs. results/bugs has a scenario and a story for each. */
 enum rf_bug {
     RF_BUG_NONE,
     RF_BUG_R01,

@@ -92,7 +92,7 @@ START_TEST(leader_that_is_removed_steps_down_when_that_is_committed) {
 }
 END_TEST
 
-/* R23 of the table of known bugs: only new members count for the majority. The removed leader and one other server
+/* Dissertation 4.2.2: only new members count for the majority. The removed leader and one other server
  * have the entry; two more do not. */
 START_TEST(leader_that_is_removed_does_not_count_itself) {
     struct plan plan = plan_of(4);

@@ -21,7 +21,7 @@ enum multileader_bug {
     MULTILEADER_BUG_NONE,
     MULTILEADER_BUG_S03,
     MULTILEADER_BUG_Q06
-}; /* rows of the table of known bugs of real systems */
+}; /* results/bugs shows each of them */
 
 struct multileader_params {
     int32_t conflicts; /* enum multileader_conflicts */

@@ -8,7 +8,7 @@ enum { ZB_MOST_NODES = 64 };
 
 enum zb_reads { ZB_READS_LOCAL, ZB_READS_SYNC, ZB_READS_LOG };
 
-/* Deliberate bugs. Z01 and so on are rows in the table of known bugs in real systems. */
+/* Deliberate bugs. results/bugs has a scenario and a story for each. */
 enum zb_bug { ZB_BUG_NONE, ZB_BUG_Z01, ZB_BUG_Z02, ZB_BUG_Z03 };
 
 struct zb_params {
