@@ -135,8 +135,11 @@ static void draw_overview(struct canvas *canvas, struct rect area, const struct 
 /* ---- Pages with one chart ---- */
 
 static struct rect below_title(struct canvas *canvas, struct rect area, const char *title) {
-    canvas_text_within(canvas, area.x, area.y + 11, area.width, ANCHOR_START, TYPE_TITLE, INK_TEXT, title);
-    return (struct rect){area.x, area.y + 34, area.width, area.height - 34};
+    const double leading = 24;
+    const uint32_t lines =
+        canvas_paragraph(canvas, area.x, area.y + 11, area.width, leading, 2, TYPE_TITLE, INK_TEXT, title);
+    const double height = lines > 1 ? 34 + leading : 34;
+    return (struct rect){area.x, area.y + height, area.width, area.height - height};
 }
 
 static void draw_cluster_view_page(struct canvas *canvas, struct rect area, const struct picture_data *data) {
