@@ -59,7 +59,7 @@ uint64_t quorum_ring_position(uint64_t key) {
 }
 
 /* Positions are hashes, so the points are spread evenly, and the distance to a position tells how many lie between. */
-static uint32_t first_point(const struct quorum_ring *ring, uint64_t position) {
+uint32_t quorum_ring_first_point(const struct quorum_ring *ring, uint64_t position) {
     enum { GUESSES = 2 };
     const int64_t count = ring->point_count, wanted = (int64_t)(position >> 40);
     if (count == 0) {
@@ -100,7 +100,8 @@ double quorum_ring_moved(const struct quorum_ring *before, const struct quorum_r
     double share = 0;
     for (uint32_t i = 0; i < after->point_count; i++) {
         const struct quorum_point *point = &after->points[i];
-        share += before->points[first_point(before, point->position)].node != point->node ? arc(after, i) : 0;
+        share +=
+            before->points[quorum_ring_first_point(before, point->position)].node != point->node ? arc(after, i) : 0;
     }
     return share;
 }
@@ -156,7 +157,8 @@ static uint32_t walk(const struct quorum_ring *ring, uint32_t start, struct crow
 
 uint32_t quorum_ring_walk(const struct quorum_ring *ring, enum quorum_placement placement, uint64_t key,
                           uint32_t replicas, uint16_t *nodes, uint32_t count) {
-    return quorum_ring_walk_from(ring, placement, first_point(ring, quorum_ring_position(key)), replicas, nodes, count);
+    return quorum_ring_walk_from(ring, placement, quorum_ring_first_point(ring, quorum_ring_position(key)), replicas,
+                                 nodes, count);
 }
 
 uint32_t quorum_ring_walk_from(const struct quorum_ring *ring, enum quorum_placement placement, uint32_t start,

@@ -45,6 +45,7 @@ void quorum_ring_shares(const struct quorum_ring *ring, double *shares);
 double quorum_ring_moved(const struct quorum_ring *before, const struct quorum_ring *after);
 
 uint64_t quorum_ring_position(uint64_t key);
+uint32_t quorum_ring_first_point(const struct quorum_ring *ring, uint64_t position); /* its index, going clockwise */
 
 /* Fills `nodes` with the first `count` distinct nodes after the key's position, and returns how many it found. The
  * first `replicas` of them are the key's home replicas. With QUORUM_PLACE_REGIONS, these are spread over the regions as
