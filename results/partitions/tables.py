@@ -76,7 +76,7 @@ def beside_paper(design: str) -> List[str]:
 
 def page() -> str:
     lines = table("Shapes by outcome", ["", *OUTCOMES, "a connected quorum stops"], counts("two-way.tsv", "") + counts("one-way.tsv.xz", ", one-way"))
-    lines += table("Shapes that agree with real servers", ["", "predicted", "today"],
+    lines += table("Shapes that agree with real servers", ["", "predicted", "this version"],
                    [[name, score(name, "predicted"), score(name, "model")] for name in ("etcd", "zookeeper")])
     lines += table("Stable progress: Omni-Paxos/ours", ["", "quorum loss", "constrained election", "chained"], list(map(beside_paper, PAPER)))
     return README.read_text().split(MARK)[0] + MARK + "\n".join(lines) + "\n"

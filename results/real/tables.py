@@ -80,7 +80,7 @@ def section(product: str) -> List[str]:
 
 
 def page() -> str:
-    lines = ["", "## The score", "", f"Today, {score('model')} rows agree. Of the predictions that were made before their "
+    lines = ["", "## The score", "", f"{score('model')} rows agree. Of the predictions that were recorded before their "
              f"measurement, {score('predicted', UNSTORED_MISSES)} agreed: see [predicted.tsv](predicted.tsv)."]
     for product in PRODUCTS:
         lines += section(product)
