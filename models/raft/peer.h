@@ -1,4 +1,4 @@
-/* The leader's view of a follower (Raft figure 2, volatile state on leaders). It begins anew with each term.
+/* The leader's view of a follower (Raft figure 2, volatile state on leaders). It is reset in each term.
  *
  *                    a refusal
  *    REPLICATING  -------------->  PROBING
