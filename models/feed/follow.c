@@ -73,6 +73,7 @@ void feed_follow_go_on(struct node *node, struct feed *feed, struct feed_task *t
     } else if (task->step == FEED_FOLLOW_CHANGED && feed_follow_needs_posts(node, feed, &task->request)) {
         feed_follow_read_posts(node, feed, task);
     } else if (task->step != FEED_FOLLOW_READ || !feed_follow_fill(node, feed, task)) {
+        assert(!task->has_failed); /* only the client's retry would bring the older posts */
         feed_task_end(node, feed, task, (struct reply){.status = REPLY_OK});
     }
 }
