@@ -456,7 +456,8 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
          .level = FINDING_NOTE,
          .sentence = "a node of {subject} copies only the data that this run has written. To give the store its real "
                      "size, state \"existing_keys\"",
-         .meaning = "A node has got a snapshot, or has joined. The time for that depends on the size of the store, "
+         .meaning = "A node has got a snapshot, has lost its disk, or has joined. The time for that depends on the "
+                    "size of the store, "
                     "which the scenario does not state.",
          .advice = "State \"existing_keys\" and \"value_size\" in the workload, and a \"bandwidth\" in the network."},
     [FINDING_UNCOPIED_DATA] =

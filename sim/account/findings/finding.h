@@ -97,6 +97,8 @@ struct phrase findings_verdict(enum verdict verdict, uint32_t warnings);
 /* The failure or the warning that tells of the worst that happened; NULL: none does. */
 const struct run_finding *findings_find_worst(const struct findings *findings);
 bool finding_is_worse(const struct run_finding *one, const struct run_finding *other);
+/* Whether `one` says all that `other` says, apart from its figure: if nobody is served, no write succeeds. */
+bool finding_includes(const struct run_finding *one, const struct run_finding *other);
 /* "nobody is served for 17 s". `fault_s` is the length of its period; 0: unknown. */
 struct phrase finding_brief(const struct run_finding *finding, double fault_s);
 

@@ -94,8 +94,8 @@ void detect_network(const struct inquiry *inquiry, struct findings *findings) {
         if (system->is_replicated && is_slowed_by_reordering(run, i)) {
             add_about(findings, FINDING_REORDERING, system);
         }
-        if (system->is_replicated && cluster_has_copied_data(run->cluster, i) && system->existing_count == 0 &&
-            assumes_existing_keys(run->scenario)) {
+        if (system->is_replicated && system->existing_count == 0 && assumes_existing_keys(run->scenario) &&
+            (cluster_has_copied_data(run->cluster, i) || lacks_copy(run, i))) {
             add_about(findings, FINDING_LIGHT_COPY, system);
         }
         if (system->is_replicated && system->existing_count > 0 && lacks_copy(run, i)) {

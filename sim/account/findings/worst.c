@@ -23,9 +23,27 @@ static int rank_of(const struct run_finding *finding) {
     return finding->level == FINDING_WARNING && has_happened ? count + 1 + rank : NO_RANK;
 }
 
+static bool is_total_outage(const struct run_finding *finding) {
+    return finding->kind == FINDING_OUTAGE && text_is_same(finding->subject.text, "request");
+}
+
 bool finding_is_worse(const struct run_finding *one, const struct run_finding *other) {
-    return rank_of(one) != rank_of(other) ? rank_of(one) < rank_of(other)
-                                          : one->kind == other->kind && one->most > other->most;
+    if (rank_of(one) != rank_of(other) || one->kind != other->kind) {
+        return rank_of(one) < rank_of(other);
+    }
+    /* Of two outages whose lengths read the same, the one of all requests is worse. */
+    if (is_total_outage(one) != is_total_outage(other) &&
+        text_is_same(phrase_seconds(one->most).text, phrase_seconds(other->most).text)) {
+        return is_total_outage(one);
+    }
+    return one->most > other->most;
+}
+
+bool finding_includes(const struct run_finding *one, const struct run_finding *other) {
+    if (one->kind != other->kind || one->period != other->period) {
+        return false;
+    }
+    return is_total_outage(one) || text_is_same(one->subject.text, other->subject.text);
 }
 
 const struct run_finding *findings_find_worst(const struct findings *findings) {

@@ -1088,7 +1088,7 @@ static void name_borrowed_regions(const struct reader *reader, const struct fact
         lender = find_lender(reader, facts, (uint32_t)(longest % count));
     }
     if (lender != NULL) {
-        text_add(next_clause(&plan->borrowed), "timeouts with * allow for the regions of \"%s\"", lender);
+        text_add(next_clause(&plan->borrowed), "the default timeouts allow for the regions of \"%s\"", lender);
     }
 }
 

@@ -278,8 +278,7 @@ struct phrase choice_worst_words(const struct choice *choice) {
         const struct findings *findings = &choice->rows[i].findings;
         bool has_it = false;
         for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
-            if (it->kind == worst->kind && it->period == worst->period &&
-                strcmp(it->subject.text, worst->subject.text) == 0) {
+            if (finding_includes(it, worst)) {
                 pooled.least = it->least < pooled.least ? it->least : pooled.least;
                 has_it = true;
             }

@@ -99,7 +99,8 @@ static struct phrase range_words(const struct load_curve *curve) {
     return text_is_same(low.text, high.text) ? low : phrase_of("%s to %s", low.text, high.text);
 }
 
-/* Each curve has its own scale, from 0 to its highest p99 or at least twice its first. Its ends have their values. */
+/* Each curve has its own scale, from 0 to its highest p99 or at least twice its first. Its ends have their values.
+ * It ends at the capacity: above that, queues grow without end, so a latency only tells how long the run was. */
 static void draw_curve(struct canvas *canvas, const struct scale *scale, const struct load_curve *curve, enum ink ink,
                        double top) {
     struct point points[CURVE_MOST_POINTS];
@@ -107,6 +108,9 @@ static void draw_curve(struct canvas *canvas, const struct scale *scale, const s
     uint32_t count = 0;
     double most_s = 0;
     for (const struct curve_point *it = curve->points; it < curve->points + curve->count; it++) {
+        if (first != NULL && curve->outcome == CAPACITY_FOUND && it->load > curve->capacity) {
+            break;
+        }
         first = first == NULL && it->p99_s > 0 ? it : first;
         last = it->p99_s > 0 ? it : last;
         most_s = fmax(most_s, it->p99_s);
@@ -200,7 +204,7 @@ void load_rows_draw(struct canvas *canvas, struct rect area, const struct load_r
                                 area.width - NAMES_WIDTH - GAP - (has_limits ? LIMITS_WIDTH : GAP)};
     const double top = area.y + HEAD, heading = top - 12;
     canvas_text_within(canvas, scale.left, heading, scale.width, ANCHOR_START, TYPE_BODY, INK_FAINT,
-                       "p99 as the load grows, each on its own scale, and the range in which the limit lies");
+                       "p99 up to the limit, each on its own scale, and the range in which that limit lies");
     if (has_limits) {
         canvas_text(canvas, scale.left + scale.width + GAP, heading, ANCHOR_START, TYPE_BODY, INK_FAINT,
                     "what fills first, and its work");

@@ -109,7 +109,7 @@ static void print_order(const struct design_capacities *designs) {
         struct text lower = {0};
         for (uint32_t other = 0; other < designs->count; other++) {
             if (range_is_above(&designs->ranges[i], &designs->ranges[other])) {
-                text_add(&lower, "%s%u", lower.length > 0 ? ", " : "", other + 1);
+                text_add(&lower, "%sdesign %u", lower.length > 0 ? " or " : "", other + 1);
             }
         }
         if (lower.length > 0) {
