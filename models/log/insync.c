@@ -52,6 +52,8 @@ static void propose(struct node *node, struct lg_node *lg, struct lg_partition *
     for (uint32_t b = 0; b < lg->brokers; b++) {
         alter.boots[b] = partition->replicas[b].boot;
     }
+    /* An earlier leader may have committed any record from before this epoch, so a joining replica needs them all. */
+    assert(is_on_all(lg, partition, insync & ~(partition->insync | partition->proposed), partition->led_from));
     partition->proposed |= insync;
     if (lg->quorum.controller != LG_NOBODY) {
         lg_send(node, 0, node_peer(node, lg->quorum.controller), LG_ALTER, &alter, sizeof alter,
