@@ -65,12 +65,8 @@ static bool assumes_existing_keys(const struct scenario *scenario) {
     return false;
 }
 
-/* Whether a node has lost its data, or has joined, and nothing was copied. */
-static bool lacks_copy(const struct run *run, uint32_t index) {
-    const struct system_config *system = &run->scenario->systems[index];
-    if (!system->is_restored || cluster_has_copied_data(run->cluster, index)) {
-        return false;
-    }
+/* Whether a node has lost its data, or has joined. */
+static bool had_empty_node(const struct run *run, const struct system_config *system) {
     for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
         const struct fault_occurrence *it = cluster_occurrence(run->cluster, i);
         const enum fault_kind kind = run->scenario->faults[it->fault].kind;
@@ -94,11 +90,12 @@ void detect_network(const struct inquiry *inquiry, struct findings *findings) {
         if (system->is_replicated && is_slowed_by_reordering(run, i)) {
             add_about(findings, FINDING_REORDERING, system);
         }
+        const bool has_copied = system->is_replicated && cluster_has_copied_data(run->cluster, i);
         if (system->is_replicated && system->existing_count == 0 && assumes_existing_keys(run->scenario) &&
-            (cluster_has_copied_data(run->cluster, i) || lacks_copy(run, i))) {
+            (has_copied || had_empty_node(run, system))) {
             add_about(findings, FINDING_LIGHT_COPY, system);
         }
-        if (system->is_replicated && system->existing_count > 0 && lacks_copy(run, i)) {
+        if (system->is_restored && system->existing_count > 0 && !has_copied && had_empty_node(run, system)) {
             add_about(findings, FINDING_UNCOPIED_DATA, system);
         }
         const bool is_program = system->model->check_system != NULL;
