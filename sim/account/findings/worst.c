@@ -27,16 +27,16 @@ static bool is_total_outage(const struct run_finding *finding) {
     return finding->kind == FINDING_OUTAGE && text_is_same(finding->subject.text, "request");
 }
 
+/* The outages of one fault differ a little, by when requests were sent. That must not hide the one of all requests. */
+static double weight_of(const struct run_finding *finding) {
+    return is_total_outage(finding) ? 1.1 * finding->most : finding->most;
+}
+
 bool finding_is_worse(const struct run_finding *one, const struct run_finding *other) {
     if (rank_of(one) != rank_of(other) || one->kind != other->kind) {
         return rank_of(one) < rank_of(other);
     }
-    /* Of two outages whose lengths read the same, the one of all requests is worse. */
-    if (is_total_outage(one) != is_total_outage(other) &&
-        text_is_same(phrase_seconds(one->most).text, phrase_seconds(other->most).text)) {
-        return is_total_outage(one);
-    }
-    return one->most > other->most;
+    return weight_of(one) > weight_of(other);
 }
 
 bool finding_includes(const struct run_finding *one, const struct run_finding *other) {
