@@ -114,6 +114,11 @@ static const struct model_field position_fields[] = {
     {0},
 };
 
+static const struct model_field catching_up_fields[] = {
+    {.name = "behind", .struct_bytes = sizeof(uint64_t), .bytes = sizeof(uint64_t), .form = FORM_FLAG},
+    {0},
+};
+
 const struct model_layout rf_layouts[] = {
     {LAYOUT_MESSAGE, RF_PRE_VOTE, vote_fields, NULL},
     {LAYOUT_MESSAGE, RF_PRE_VOTE_REPLY, vote_reply_fields, NULL},
@@ -134,5 +139,6 @@ const struct model_layout rf_layouts[] = {
     {LAYOUT_RECORD, RF_RECORD_HARD_STATE, ballot_fields, NULL},
     {LAYOUT_RECORD, RF_RECORD_SNAPSHOT, position_fields, NULL},
     {LAYOUT_RECORD, RF_RECORD_POSITION, position_fields, NULL},
+    {LAYOUT_RECORD, RF_RECORD_CATCHING_UP, catching_up_fields, NULL},
     {0},
 };

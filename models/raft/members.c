@@ -86,8 +86,8 @@ bool rf_is_voter(const struct raft *raft, uint32_t index) {
 /* Dissertation 4.2.2: a server that is missing from its newest configuration still stands for election while that
  * configuration may be uncommitted: perhaps no other server can win. */
 bool rf_may_campaign(const struct raft *raft) {
-    if (raft->is_newcomer) {
-        return false; /* the initial configuration from the parameters is out of date */
+    if (raft->is_newcomer || raft->is_catching_up) {
+        return false; /* its configuration may be one that names its predecessor */
     }
     if (rf_is_voter(raft, raft->self)) {
         return true;

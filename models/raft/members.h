@@ -41,6 +41,12 @@ uint64_t
 rf_everybody(const struct raft *raft); /* nodes that the leader sends the log to, including itself if it is a member */
 bool rf_is_peer(const struct raft *raft, uint32_t index); /* in rf_everybody, but not the node itself */
 
+/* ---- newcomer.c: a machine that replaces a removed one ---- */
+struct rf_append;
+void rf_welcome_newcomer(struct node *node, struct raft *raft); /* called when it first hears from a leader */
+void rf_recover_newcomer(const struct node *node, struct raft *raft);
+void rf_note_catch_up(struct node *node, struct raft *raft, const struct rf_append *append); /* one that matches */
+
 /* ---- Changes, at the leader ---- */
 enum admin_answer rf_change_members(struct node *node, struct raft *raft, const struct admin_request *request);
 void rf_go_on_with_change(struct node *node, struct raft *raft); /* continues once the joining nodes have caught up */

@@ -354,6 +354,18 @@ static bool has_paxos_and_bandwidth(const struct scenario *scenario, const cJSON
     return false;
 }
 
+static bool replaces_raft_server(const struct scenario *scenario, const cJSON *root) {
+    (void)root;
+    bool has_raft = false, replaces = false;
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        has_raft = has_raft || text_is_same(scenario->systems[i].model->name, "raft");
+    }
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
+        replaces = replaces || scenario->faults[i].kind == FAULT_REPLACE;
+    }
+    return has_raft && replaces;
+}
+
 static bool transfers_libraft(const struct scenario *scenario, const cJSON *root) {
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
         if (scenario->faults[i].kind == FAULT_TRANSFER_LEADER) {
@@ -795,6 +807,12 @@ const struct correction corrections[] = {
      .file = "has `paxos` and a `bandwidth`",
      .now = "sends a long promise in parts, and a new leader's proposals at the pace of its port",
      .touches = has_paxos_and_bandwidth,
+     .figures = FIGURES_OF_FAULTS | FIGURES_OF_ELECTIONS},
+    {.revision = 8,
+     .name = "new-server-waits",
+     .file = "has `raft` and the fault `replace`",
+     .now = "has a new server that stands for election only after it has caught up",
+     .touches = replaces_raft_server,
      .figures = FIGURES_OF_FAULTS | FIGURES_OF_ELECTIONS},
 };
 const uint32_t correction_count = sizeof corrections / sizeof corrections[0];
