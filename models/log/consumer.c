@@ -36,7 +36,7 @@ static bool has_crashed(const struct node *node, const struct lg_consumer *consu
 
 /* ---- Handing out ---- */
 
-/* Returns a token that is greater than the client's, and that no other application can issue. A node may read several
+/* Returns a token that is greater than `last`, and that no other application can issue. A node may read several
  * topics in one session, so their tokens differ too. */
 static uint64_t next_token(const struct node *node, const struct lg_consumer *consumer, uint64_t last) {
     uint64_t topics = is_of_node(consumer) ? (uint64_t)lg_params(node)->topics : 1, issuers = topics * node_count(node);
@@ -51,7 +51,12 @@ static void answer_poll(struct node *node, struct lg_consumer *consumer, int64_t
     consumer->answer = parts;
     consumer->is_answer_seen = false;
     consumer->answered_in = consumer->owned_in;
-    consumer->token = parts != 0 ? next_token(node, consumer, poll.token) : 0;
+    consumer->token = 0;
+    if (parts != 0) {
+        /* A delayed poll carries an old token, and the client may have the one that follows it. */
+        const uint64_t last = poll.token > consumer->last_token ? poll.token : consumer->last_token;
+        consumer->token = consumer->last_token = next_token(node, consumer, last);
+    }
     consumer->polled_at = node_monotonic(node);
     assert(parts == 0 || consumer->token > poll.token); /* a client that missed the reply cannot have its token */
     node_reply(node, &poll, (struct reply){.status = REPLY_OK, .value = parts, .token = consumer->token});

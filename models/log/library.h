@@ -86,7 +86,8 @@ struct lg_consumer {
     bool is_answer_seen; /* a node has acknowledged that reply */
     /* The generation in which it got its partitions, and the one in which it sent that reply. */
     uint32_t owned_in, answered_in;
-    uint64_t token; /* sent with that reply; a client that has seen it returns the token */
+    uint64_t token;      /* sent with that reply; a client that has seen it returns the token */
+    uint64_t last_token; /* the greatest that it has issued */
     struct lg_asking {
         bool is_asking;
         uint64_t call;
