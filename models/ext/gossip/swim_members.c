@@ -133,7 +133,7 @@ bool swim_hear(struct node *node, struct swim *swim, const struct swim_news *new
         const struct swim_member *member = &swim->members[news[i].member];
         if (news[i].member == swim->self) {
             has_denied = (news[i].status != SWIM_ALIVE && deny(node, swim, &news[i])) || has_denied;
-            /* SWIM 4.2: whoever believes the rumour must hear the member's own news again. */
+            /* SWIM 4.2: a node that believes the rumour must hear the member's own news again. */
             assert(news[i].status == SWIM_ALIVE || member->is_news || swim_params(node)->bug == SWIM_BUG_W01);
         } else if (overrides(&news[i], member)) {
             swim_believe(node, swim, &news[i]);
