@@ -49,7 +49,7 @@ bool rf_has_bug(const struct node *node, enum rf_bug bug);
 /* Asserts a rule that this bug breaks on purpose. */
 #define rf_assert_unless(node, bug, condition) assert((condition) || rf_has_bug(node, bug))
 /* Asserts a rule that rests on others, so that any bug may break it. */
-#define rf_assert_sound(node, condition) assert((condition) || !rf_has_bug(node, RF_BUG_NONE))
+#define rf_assert_sound(node, condition) assert(!rf_has_bug(node, RF_BUG_NONE) || (condition))
 
 void rf_bug_count_older_terms(const struct node *node, bool *is_countable);
 void rf_bug_vote_before_sync(const struct node *node, disk_ticket *ticket);

@@ -42,12 +42,15 @@ void rf_release_snapshot(struct node *node, struct rf_snapshot *snapshot) {
 
 /* ---- Taking a snapshot ---- */
 
+/* The sync of the log that the snapshot has to wait for. */
+static disk_ticket covered_ticket(const struct raft *raft) {
+    return raft->is_installing ? raft->log_ticket : rf_ticket_at(raft, raft->snapshot->position.index);
+}
+
 /* State and position are one record, so that no crash can keep one without the other. A database has the state
  * on disk already, so a node that has one does not write the values again. */
 static void save(struct node *node, struct raft *raft) {
-    const disk_ticket covered =
-        raft->is_installing ? raft->log_ticket : rf_ticket_at(raft, raft->snapshot->position.index);
-    rf_assert_sound(node, node_disk_done(node, covered));
+    rf_assert_sound(node, node_disk_done(node, covered_ticket(raft)));
     const bool has_database = rf_params(node)->save_every > 0;
     if (!has_database) {
         node_disk_extra(node, (size_t)raft->snapshot->value_bytes);
