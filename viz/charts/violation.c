@@ -194,8 +194,9 @@ void violation_draw_marks(struct canvas *canvas, struct rect area, const struct 
         arrow = draw_message(canvas, area, find_node(canvas, area, it->message.from), node,
                              message_name(transit_type(&it->message)).text);
     }
-    for (int turn = 0; turn < 4 && culprit.radius > 0 && it->state_count > 0; turn++) {
-        if (draw_states(canvas, area, culprit, it, turn < 2 ? it->state_count : 1,
+    const struct disc labelled = it->culprit != NODE_NONE ? culprit : node;
+    for (int turn = 0; turn < 4 && labelled.radius > 0 && it->state_count > 0; turn++) {
+        if (draw_states(canvas, area, labelled, it, turn < 2 ? it->state_count : 1,
                         turn % 2 == 0 ? WIDEST_CARD : NARROW_CARD, arrow)) {
             break;
         }

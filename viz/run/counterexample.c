@@ -58,11 +58,12 @@ static void tell_step(struct counterexample *it, const struct run *run, const st
     it->node = step->node;
     it->culprit = step->culprit;
     it->evidence = step->evidence;
+    const bool blames_other = step->culprit != step->node && step->culprit != NODE_NONE;
     counterexample_add_cause(it, it->at, true, it->headline);
     for (const struct step_sentence *fact = step->facts; fact < step->facts + step->fact_count; fact++) {
         if (fact->at >= 0) {
             counterexample_add_cause(it, fact->at, true, named(run, phrase_of("%s", fact->text)));
-        } else if (step->culprit == step->node || it->state_count == 0) { /* the others are not about the culprit */
+        } else if (!blames_other || it->state_count == 0) { /* the others are not about the culprit */
             it->states[it->state_count++] = named(run, phrase_of("%s", fact->text));
         }
     }

@@ -17,7 +17,7 @@ struct counterexample {
     struct phrase headline, explanation, rule;   /* the explanation may be "" */
     node_id node;                                /* that took the wrong step, or gave the wrong reply; or NODE_NONE */
     node_id culprit;                             /* that has broken a rule; NODE_NONE: no rule names one */
-    struct phrase states[COUNTEREXAMPLE_STATES]; /* of `culprit`; the first says most */
+    struct phrase states[COUNTEREXAMPLE_STATES]; /* of `culprit`, or else of `node`; the first says most */
     uint32_t state_count;
     struct step_evidence evidence;
     const struct operation *page; /* of a feed: the load that is wrong; or NULL */

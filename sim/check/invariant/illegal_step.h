@@ -28,7 +28,7 @@ struct illegal_step {
     const struct step_rule *rule;
     const char *danger; /* what can follow from such a step: a sentence without its full stop */
     node_id node;       /* that took it */
-    node_id culprit;    /* whose state makes it wrong; mostly the same node */
+    node_id culprit;    /* whose state makes it wrong; mostly the same node. NODE_NONE: the rule cannot tell */
     struct step_sentence deed, facts[ILLEGAL_STEP_FACTS];
     uint32_t fact_count;
     struct step_evidence evidence;

@@ -249,6 +249,12 @@ void step_blame(struct steps *steps, node_id culprit, const char *format, ...) {
     keep_fact(steps, &fact);
 }
 
+void step_blame_nobody(struct steps *steps) {
+    if (steps->invariants->count > 1) { /* a single node gets no replies */
+        told_step(steps)->culprit = NODE_NONE;
+    }
+}
+
 void step_fact_nodes(struct steps *steps, const char *title, uint64_t nodes) {
     const struct invariants *invariants = steps->invariants;
     struct text list = {0};

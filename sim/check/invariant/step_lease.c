@@ -66,11 +66,15 @@ static void judge_leader_lease(struct steps *steps, const struct probe *read, no
         step_break(steps, RULE_READ_LEADER, read,
                    "serves a read under its lease of %s %" PRIu64 ", after another leader was elected",
                    round_name(steps), read->c)) {
+        step_blame_nobody(steps);
         step_event(steps, newest->node, newest->at, "became leader of %s %" PRIu64, round_name(steps), newest->b);
     }
     if (can_elect(steps, read->node, nodes) &&
         step_break(steps, RULE_READ_LEASE, read, "serves a read under a lease of %s %" PRIu64 " that does not hold",
                    round_name(steps), read->c)) {
+        if (read->node != leader) {
+            step_blame_nobody(steps);
+        }
         tell_electors(steps, "Nodes that could elect another leader", read->node, nodes);
         tell_last_grant(steps, read);
     }
@@ -81,6 +85,7 @@ static void judge_holder_read(struct steps *steps, const struct probe *read, con
     if (holder->unawaited_at <= read->at &&
         step_break(steps, RULE_READ_GRANT, read, "serves a read under a read lease of %s %" PRIu64 " that has ended",
                    round_name(steps), read->c)) {
+        step_blame_nobody(steps);
         step_event(steps, holder->grant.node, holder->grant.at, "granted that lease");
         step_event(steps, holder->grant.node, holder->unawaited_at, "stopped waiting for this holder");
     }
@@ -132,6 +137,7 @@ static void judge_grant(struct steps *steps, const struct probe *grant) {
         step_break(steps, RULE_GRANT_LEADER, grant,
                    "grants a read lease in %s %" PRIu64 ", after another leader was elected", round_name(steps),
                    grant->b)) {
+        step_blame_nobody(steps);
         step_event(steps, newest->node, newest->at, "became leader of %s %" PRIu64, round_name(steps), newest->b);
     }
     if (can_elect(steps, grant->node, nodes) &&

@@ -185,6 +185,7 @@ static bool break_value(struct steps *steps, const struct probe *probe) {
                     probe->a, probe->b)) {
         return false;
     }
+    step_blame_nobody(steps);
     step_compare(steps, NODE_NONE, probe->a);
     return true;
 }
@@ -278,6 +279,7 @@ static void judge_decision(struct steps *steps, const struct probe *probe) {
     }
     if (size_of(acceptors) < steps->phase2_quorum &&
         step_break(steps, RULE_CHOSEN, probe, "decides slot %" PRIu64 " without a quorum", probe->a)) {
+        step_blame_nobody(steps);
         step_fact_nodes(steps, "In one ballot, the value is durable on", acceptors);
         step_compare_durable(steps, probe->a, acceptors);
         step_fact(steps, "Phase 2 needs %" PRIu32, steps->phase2_quorum);

@@ -404,6 +404,7 @@ static void judge_leader_commit(struct steps *steps, const struct probe *probe, 
     if (!step_is_majority(node, holders) &&
         step_break(steps, RULE_COMMIT_QUORUM, probe, "commits index %" PRIu64 ", which is not durable on a majority",
                    entry.index)) {
+        step_blame_nobody(steps);
         step_fact_nodes(steps, "It is durable on", holders);
         step_compare_durable(steps, entry.index, holders);
         step_fact_voters(steps, node);

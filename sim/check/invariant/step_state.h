@@ -217,6 +217,8 @@ void step_event(struct steps *steps, node_id node, sim_time at, const char *form
 void step_fact(struct steps *steps, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* Says which other node makes the step wrong, and adds a fact about its state. The detail stays as it is. */
 void step_blame(struct steps *steps, node_id culprit, const char *format, ...) __attribute__((format(printf, 3, 4)));
+/* For a step that rests on replies or promises. Rules see no messages, so its node or another one may be wrong. */
+void step_blame_nobody(struct steps *steps);
 void step_fact_nodes(struct steps *steps, const char *title, uint64_t nodes); /* "Voters: store/1, store/2." */
 /* For pictures: the rule compares this entry, of this node or of all (NODE_NONE). It is durable on `holders`. */
 void step_compare(struct steps *steps, node_id node, uint64_t index);

@@ -166,7 +166,8 @@ static void check_planted_bug(const char *path) {
     const struct story_line *last = &it->causes.lines[it->causes.count - 1];
     ck_assert_msg(it->causes.count > 1 && last->is_violation && last->at == it->at, "%s", path);
     check_ring(path, run->scenario, it);
-    ck_assert_msg(it->culprit != NODE_NONE || it->state_count == 0, "%s marks a node that broke no rule", path);
+    ck_assert_msg(it->culprit != NODE_NONE || it->is_of_step || it->state_count == 0,
+                  "%s marks a node that broke no rule", path);
     if (check_is_of_steps(check_find(it->check->name))) {
         ck_assert_msg(it->node == it->check->result.events[0].who && it->state_count > 0, "%s", path);
     }
@@ -206,6 +207,23 @@ START_TEST(the_voter_without_a_disk_is_the_culprit) {
         player_tick(player, 0.1);
     }
     ck_assert(player_now(player) == it->at && !player->has_ended); /* it does not play past the violation */
+    player_free(player);
+}
+END_TEST
+
+/* With R19, leader and followers all count entries before their sync. A single node can only blame itself. */
+START_TEST(an_early_commit_is_ringed_only_if_no_reply_can_have_caused_it) {
+    const int nodes = _i == 0 ? 1 : 3;
+    struct text scenario = {0};
+    text_add(&scenario,
+             "{\"version\": 2, \"duration\": \"2s\", \"systems\": {\"store\": {\"model\": \"raft\", \"nodes\": %d, "
+             "\"params\": {\"bug\": \"R19\"}}}, \"expect\": [{\"check\": \"raft-steps\"}]}",
+             nodes);
+    struct player *player = open_text(scenario.bytes);
+    const struct counterexample *it = player->loaded->counterexample;
+    ck_assert(says(player, "which is not durable on a majority") && says(player, "It is durable on"));
+    ck_assert_uint_eq(it->culprit, nodes == 1 ? it->node : NODE_NONE);
+    text_free(&scenario);
     player_free(player);
 }
 END_TEST
@@ -420,6 +438,7 @@ static Suite *make_suite(void) {
     tcase_set_timeout(tests, 600);
     tcase_add_loop_test(tests, each_planted_bug_opens_at_its_explanation, 0, 4);
     tcase_add_test(tests, the_voter_without_a_disk_is_the_culprit);
+    tcase_add_loop_test(tests, an_early_commit_is_ringed_only_if_no_reply_can_have_caused_it, 0, 2);
     tcase_add_test(tests, a_rule_that_the_scenario_does_not_list_names_the_node);
     tcase_add_test(tests, it_opens_at_the_first_stale_read_and_accuses_no_node);
     tcase_add_test(tests, only_the_fault_that_is_needed_is_a_cause);
