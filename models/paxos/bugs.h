@@ -30,8 +30,6 @@ bool px_has_bug(const struct node *node, enum px_bug bug);
 
 /* Asserts a rule that this bug breaks on purpose. */
 #define px_assert_unless(node, bug, condition) assert((condition) || px_has_bug(node, bug))
-/* Asserts a rule that rests on others, so that any bug may break it. */
-#define px_assert_sound(node, condition) assert((condition) || !px_has_bug(node, PX_BUG_NONE))
 
 void px_bug_accept_lower_ballot(const struct node *node, bool *is_allowed);
 void px_bug_keep_first_report(const struct node *node, uint64_t best, bool *is_better);

@@ -26,7 +26,7 @@ bool quorum_has_bug(const struct node *node, enum quorum_bug bug);
 /* Asserts a rule that this bug breaks on purpose. */
 #define quorum_assert_unless(node, bug, condition) assert((condition) || quorum_has_bug(node, bug))
 /* Asserts a rule that rests on others, so that any bug may break it. */
-#define quorum_assert_sound(node, condition) assert((condition) || quorum_params(node)->bug != QUORUM_BUG_NONE)
+#define quorum_assert_sound(node, condition) assert(quorum_params(node)->bug != QUORUM_BUG_NONE || (condition))
 
 void quorum_bug_need_one_reply(const struct node *node, uint32_t *needed);
 void quorum_bug_count_stand_ins(const struct node *node, bool may_write, bool *is_sloppy);
