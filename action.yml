@@ -23,8 +23,8 @@ inputs:
     description: built-in models to hunt over their parameters, such as "raft paxos"
     default: ""
   strict:
-    description: whether a hunt also fails by a check that a scenario expects, but that its models do not claim
-    default: "false"
+    description: has no effect, because every hunt is strict
+    default: "true"
   artifact:
     description: the name under which the results are attached; each use in one workflow run needs its own
     default: spacelike-results
@@ -50,12 +50,7 @@ runs:
         key: ${{ steps.build.outputs.key }}
         path: ${{ runner.temp }}/spacelike
     - run: |
-        case $STRICT in
-        true) set -- --strict ;;
-        false) set -- ;;
-        *) echo 'strict: expected true or false' >&2 && exit 2 ;;
-        esac
-        "$GITHUB_ACTION_PATH/.ci/check-scenarios" "$@" --plugin "$PLUGIN" --models "$MODELS" "$SCENARIOS" "$HUNT" "$BASELINE" "$PROGRAM" "$SEEDS"
+        "$GITHUB_ACTION_PATH/.ci/check-scenarios" --plugin "$PLUGIN" --models "$MODELS" "$SCENARIOS" "$HUNT" "$BASELINE" "$PROGRAM" "$SEEDS"
       shell: sh
       env:
         SPACELIKE_CACHE: ${{ runner.temp }}/spacelike
@@ -66,7 +61,6 @@ runs:
         PROGRAM: ${{ inputs.program }}
         PLUGIN: ${{ inputs.plugin }}
         MODELS: ${{ inputs.models }}
-        STRICT: ${{ inputs.strict }}
     - if: always()
       uses: actions/upload-artifact@v7
       with:

@@ -42,7 +42,7 @@ extern "C" {
 #include "spacelike/parts.h"
 #include "spacelike/sql.h"
 
-#define SPACELIKE_ABI 27
+#define SPACELIKE_ABI 28
 
 struct message_words;
 struct model_invariant;
@@ -220,8 +220,6 @@ struct model {
      * the process exits. Requests still arrive meanwhile. NULL: a node of a model with a leader exits at once; any
      * other node refuses new requests, and exits when it has replied to the earlier ones. */
     bool (*stop)(struct node *node, void *state);
-    /* Never called. It stays so that older plug-ins compile. */
-    const struct node_table *(*looks_in)(const void *state);
     /* A request gets a core, and its service time begins; `request` is called when that is over. A database takes its
      * snapshot here. The handler must send nothing. It may be NULL, and is not called without a service time. */
     void (*request_begins)(struct node *node, void *state, const struct request *request);

@@ -69,6 +69,7 @@ static void reply_with_decree(struct node *node, const struct px_decree *decree,
         reply.value_bytes = command->value_bytes;
     } else if (command->session != request->session || command->sequence != request->sequence) {
         reply.status = REPLY_FAIL;
+        reply.reason = REASON_CONFLICT; /* another value was chosen */
     }
     node_reply(node, request, reply);
 }

@@ -167,9 +167,10 @@ const struct parameter rf_parameters[] = {
                              "up to twice as long. 0s: it waits for a heartbeat. Consul: 50 ms."),
     SPACELIKE_PARAM_FLAG(struct rf_params, stops_at_once, "false",
                          "Whether a leader that is asked to stop does so without handing over, as in Consul."),
-    SPACELIKE_PARAM_FLAG(struct rf_params, keeps_early, "false",
-                         "Whether a follower keeps an append that has overtaken another one, and refuses it only after "
-                         "a quarter of a heartbeat. Version 2 turns it on where the file states a random latency."),
+    SPACELIKE_PARAM_FLAG(
+        struct rf_params, keeps_early, "false",
+        "Whether a follower keeps an append that has overtaken another one, and refuses it only after "
+        "a quarter of a heartbeat. The usual defaults turn it on where the file states a random latency."),
     SPACELIKE_PARAM_FLAG(struct rf_params, forwards, "false",
                          "Whether a member forwards requests to its leader, and holds them while it has none, as in "
                          "etcd, or redirects its clients. For reads, it needs `follower_reads` or `reads: log`."),

@@ -25,7 +25,6 @@ struct run *account_execute_compared(const struct scenario *scenario, const stru
 
 /* The first finding that fails the run, other than a violated check or a missed expectation; NULL: there is none. */
 const struct run_finding *account_failure(const struct run_account *account);
-bool account_can_fail(const struct scenario *scenario);      /* whether its levels allow such a finding */
 bool account_judges_limits(const struct scenario *scenario); /* whether an expectation needs the table of service */
 /* Like run_execute, for a caller that only needs the verdict and its reason. It makes an account only if that can fail
  * the run. `failure` gets that finding; its kind is FINDING_KINDS if there is none. */

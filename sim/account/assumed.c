@@ -97,15 +97,12 @@ static struct phrase transport_words(const struct scenario *scenario) {
 void assumed_list_facts(const struct scenario *scenario, struct design_facts *facts) {
     *facts = (struct design_facts){0};
     simulated_list_facts(scenario, facts);
-    if (scenario->designs.has_old_timeouts) {
-        facts->of[FACT_OF_VERSION] = phrase_of("1*, because \"version\": 2 is missing; that would fill in nodes, their "
-                                               "placement, timeouts, a warm-up and retries");
-    }
     facts->of[FACT_OF_KEYS] = keys_words(scenario);
     if (regions_are_estimated(&scenario->network)) {
         facts->of[FACT_OF_ROUND_TRIPS] = phrase_of("estimated round trips*");
     }
-    facts->of[FACT_OF_MACHINE] =
-        has_free_machine(scenario) ? phrase_of("free processors and ports*") : simulated_machine(scenario);
+    facts->of[FACT_OF_MACHINE] = has_free_machine(scenario)
+                                     ? phrase_of("free processors and ports%s", scenario->machine.is_assumed ? "*" : "")
+                                     : simulated_machine(scenario);
     facts->of[FACT_OF_TRANSPORT] = transport_words(scenario);
 }

@@ -7,7 +7,6 @@
 #include "sim/scenario/scenario.h"
 
 enum design_fact {
-    FACT_OF_VERSION,
     FACT_OF_NODES,
     FACT_OF_LEADER,
     FACT_OF_OTHER_SYSTEMS,

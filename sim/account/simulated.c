@@ -349,7 +349,7 @@ static struct phrase costs_words(const struct subject *it) {
 
 struct phrase simulated_machine(const struct scenario *scenario) {
     const struct machine_config *machine = &scenario->machine;
-    if (!machine->is_stated) {
+    if (machine->is_ideal) {
         return (struct phrase){""};
     }
     cJSON *written = cJSON_Parse(scenario->designs.written);

@@ -53,8 +53,7 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
          .level = FINDING_WARNING,
          .meaning = "No write is missing at the end, but the faults of this run can lose writes in this design. The "
                     "run was lucky, or later writes hide the loss.",
-         .advice =
-             "Let a write wait for more copies. `spacelike hunt SCENARIO --strict` tries other moments for the faults.",
+         .advice = "Let a write wait for more copies. `spacelike hunt SCENARIO` tries other moments for the faults.",
          .is_alarm = true},
     [FINDING_CONFLICTING_WRITES] =
         {.name = "conflicting-writes",
@@ -68,6 +67,8 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
     [FINDING_WORK_LOST] =
         {.name = "work-lost",
          .is_of_service = true,
+         .expected_by = "at-least-once exactly-once no-missed-messages no-half-orders lost",
+         .rules_out = true,
          .level = FINDING_WARNING,
          .unit = FINDING_COUNT,
          .sentence = "{subject} lost: {value}",
@@ -237,11 +238,11 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
                                         "\"replace\" removes it, and adds a new one."},
     [FINDING_IDEAL_MACHINE] =
         {.name = "ideal-machine",
-         .level = FINDING_WARNING,
-         .meaning =
-             "The scenario leaves the processors or ports of a store or feed free. A typical machine would be over "
-             "half busy with this run's work, or would need seconds for a copy. So the results are too good.",
-         .advice = "Add \"machine\": \"typical\" at the top of the scenario, or state your own costs."},
+         .level = FINDING_DOUBT,
+         .meaning = "The textbook defaults leave processors and ports free, but this run's work would overload a store "
+                    "or feed on the typical machine. So the run is inconclusive.",
+         .advice =
+             "Add \"machine\": \"typical\" to see the overload, or \"machine\": \"ideal\" if you mean free machines."},
     [FINDING_NODES_HALTED] = {.name = "nodes-halted",
                               .level = FINDING_WARNING,
                               .unit = FINDING_COUNT,
@@ -292,20 +293,11 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
          .is_alarm = true},
     [FINDING_IDLE_CELEBRITIES] = {.name = "idle-celebrities",
                                   .level = FINDING_WARNING,
-                                  .sentence =
-                                      "no celebrity has posted, so the largest fan-out was not tried; set \"posters\"",
+                                  .sentence = "no celebrity has posted, so the largest fan-out was not tried",
                                   .meaning = "The graph has \"celebrities\", but none of them was drawn as an author. "
                                              "So pushing looks cheaper than it is.",
                                   .advice = "Let popular users post more, with \"posters\": {\"zipf\": {\"exponent\": "
                                             "1}} in the workload, or run for longer."},
-    [FINDING_NO_VERSION] =
-        {.name = "no-version",
-         .level = FINDING_NOTE,
-         .sentence = "the file has no \"version\"; version 2 would fill in nodes, their placement, timeouts, a warm-up "
-                     "and retries",
-         .meaning = "A file without \"version\" keeps the defaults of version 1, whose timeouts do not follow the "
-                    "round trips. Over regions, they can cause elections and failures without a fault.",
-         .advice = "Add \"version\": 2, or \"version\": 1 to keep the old defaults."},
     [FINDING_UNFINISHED_FAULT] =
         {.name = "unfinished-fault",
          .level = FINDING_WARNING,
@@ -402,7 +394,7 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
                                 .sentence = "{subject} held in this run, but the design does not guarantee that",
                                 .meaning = "The expectation held in this run, but no model guarantees it with these "
                                            "settings and faults. Another seed or another fault may violate it.",
-                                .advice = "`spacelike hunt SCENARIO --strict` tries other faults."},
+                                .advice = "`spacelike hunt SCENARIO` tries other faults."},
     [FINDING_FULL] =
         {.name = "full",
          .level = FINDING_NOTE,
@@ -450,14 +442,6 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
          .meaning = "The system does not wait for its disks, and a fault of this run cuts the power. Writes of the "
                     "last moments can be lost.",
          .advice = "Let it sync before it acknowledges, or keep copies on nodes that do not fail together."},
-    [FINDING_REORDERING] =
-        {.name = "reordering",
-         .level = FINDING_NOTE,
-         .sentence = "a random latency reorders messages, which slows {subject}. Real servers keep the order: "
-                     "--set network.ordered=true",
-         .meaning = "Followers refuse entries that have overtaken others, and each refusal costs two round trips. That "
-                    "has taken a tenth of the run or more.",
-         .advice = "Set \"ordered\" or the transport \"tcp\" in \"network\", unless your system sends datagrams."},
     [FINDING_HIDDEN_FAILURES] = {.name = "hidden-failures",
                                  .level = FINDING_NOTE,
                                  .unit = FINDING_COUNT,
@@ -475,22 +459,6 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
                                           "advise. A run can hold all the same, "
                                           "but it has less room for load and for stalls.",
                                .advice = "Use faster disks, or give the product a disk of its own."},
-    [FINDING_LIGHT_COPY] =
-        {.name = "light-copy",
-         .level = FINDING_NOTE,
-         .sentence = "a node of {subject} copies only the data that this run has written. To give the store its real "
-                     "size, state \"existing_keys\"",
-         .meaning = "A node has got a snapshot, has lost its disk, or has joined. The time for that depends on the "
-                    "size of the store, "
-                    "which the scenario does not state.",
-         .advice = "State \"existing_keys\" and \"value_size\" in the workload, and a \"bandwidth\" in the network."},
-    [FINDING_UNCOPIED_DATA] =
-        {.name = "uncopied-data",
-         .level = FINDING_NOTE,
-         .sentence = "an empty node of {subject} gets no copy of \"existing_keys\", so it is ready too soon",
-         .meaning = "The node gets only what the run has written: its model copies nothing to a new member, or keeps "
-                    "nothing on disk, or no peer has the data.",
-         .advice = "To see how long a whole copy to a new member takes, use the model raft or quorum."},
     [FINDING_NO_CONGESTION] =
         {.name = "bulk-under-loss",
          .level = FINDING_NOTE,
@@ -537,13 +505,6 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
                                .meaning = "The election timeout can be shorter than a round trip to a majority. So "
                                           "elections can fail, and leaders step down.",
                                .advice = "Make the timeout several times the longest round trip."},
-    [FINDING_QUORUMS_APART] =
-        {.name = "quorums-apart",
-         .level = FINDING_NOTE,
-         .meaning =
-             "The scenario states r and w, but not n. Over several regions, each node then has a replica. With so "
-             "many replicas, a read can miss all those that acknowledged a write.",
-         .advice = "State an \"n\" that is less than r + w."},
     [FINDING_IDLE_CLIENTS] =
         {.name = "idle-clients",
          .level = FINDING_NOTE,
@@ -558,12 +519,6 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
              "Each client keeps to one of its nearest nodes, and a few clients cannot share these evenly. So their "
              "figures depend on whether their own node leads, or is hit by a fault.",
          .advice = "Let more clients send the same rate."},
-    [FINDING_UNPLACED_CLIENTS] =
-        {.name = "unplaced-clients",
-         .level = FINDING_NOTE,
-         .meaning = "The nodes are in several regions, but the clients are not assigned to a region. They are "
-                    "near every node, and no partition of regions cuts them off.",
-         .advice = "Give \"clients\" a count for each region."},
     [FINDING_SPARED_CLIENTS] =
         {.name = "spared-clients",
          .level = FINDING_NOTE,
@@ -618,14 +573,6 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
                                .meaning = "The round trips follow from the lengths of cables, and were not measured. "
                                           "Nine estimates in ten are within 25% of a measurement.",
                                .advice = "`spacelike explain regions` says how to give measured ones."},
-    [FINDING_VERSION_DIFFERS] =
-        {.name = "version-differs",
-         .is_fixed = true,
-         .level = FINDING_NOTE,
-         .sentence = "the levels of version 2 would fail this run for {subject}",
-         .meaning = "Another finding of this run is only a warning, because the scenario uses version 1. In version 2, "
-                    "that finding is a failure, and the exit status is 1.",
-         .advice = "To fail the run, add \"version\": 2 or --strict. To accept the finding, name it in \"allow\"."},
     [FINDING_FEW_SEEDS] = {.name = "few-seeds",
                            .is_fixed = true,
                            .level = FINDING_NOTE,

@@ -90,7 +90,6 @@ struct workload_config {
     /* Client ids follow all node ids, workload by workload. Within a workload, clients come before consumers. */
     node_id first_client;
     const uint32_t *client_regions; /* by client, then by consumer; NULL or CONFIG_NO_REGION: none */
-    const uint32_t *client_turns;   /* by client: the number that chooses among equal nodes; NULL: its own */
 
     enum arrivals_kind arrivals;
     double rate;       /* operations per second for the whole workload; unused in a closed workload */
@@ -159,7 +158,6 @@ enum { ORDER_PARTS_MOST = 32 }; /* maximum number of systems involved in an orde
 
 /* When clients stop by default. */
 sim_time workload_usual_end(const struct workload_config *workload, sim_time duration);
-uint32_t workload_turn_of(const struct workload_config *workload, uint32_t client); /* also of a consumer */
 
 static inline uint32_t workload_endpoints(const struct workload_config *workload) {
     return workload->clients + workload->consumers.count;

@@ -158,7 +158,7 @@ static void init_client(struct load *load, uint32_t index, uint32_t workload_ind
     }
     client->caller = (struct caller){.owner = &load->owner, .limits = &load->states[workload_index].limits};
     caller_init(&client->caller, load->cluster, &workload->policy, workload->target, endpoint,
-                workload_turn_of(workload, endpoint - workload->first_client));
+                endpoint - workload->first_client);
     if (endpoint - workload->first_client >= workload->clients) {
         load_consumer_init(load, index, endpoint - workload->first_client - workload->clients);
     }

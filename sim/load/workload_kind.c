@@ -15,8 +15,9 @@ static const char *const key_fields[] = {"compare", "lifetime", NULL};
 static const char *const staleness_fields[] = {"after", NULL};
 static const char *const transaction_fields[] = {"parts",        "least_parts",    "distinct_keys",
                                                  "lasting_keys", "writes_per_key", NULL};
-static const char *const message_fields[] = {"parts", "topic",       "consumers", "groups",  "group",         "batch",
-                                             "work",  "acknowledge", "lives",     "absence", "outcome_topic", NULL};
+static const char *const message_fields[] = {"parts",         "topic",    "consumers",     "groups",
+                                             "group",         "batch",    "work",          "acknowledge",
+                                             "time_to_crash", "downtime", "outcome_topic", NULL};
 static const char *const feed_fields[] = {"posters", "page", "audited", "settles", NULL};
 
 static const char *const counter_fields[] = {"negative", "settles", NULL};
@@ -159,8 +160,4 @@ const struct workload_description workload_kinds[WORKLOAD_KIND_COUNT] = {
 sim_time workload_usual_end(const struct workload_config *workload, sim_time duration) {
     const struct workload_description *row = &workload_kinds[workload->kind];
     return row->usual_end != NULL ? row->usual_end(workload, duration) : duration;
-}
-
-uint32_t workload_turn_of(const struct workload_config *workload, uint32_t client) {
-    return workload->client_turns != NULL && client < workload->clients ? workload->client_turns[client] : client;
 }

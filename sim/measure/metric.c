@@ -348,15 +348,6 @@ const char *metric_released_name(const char *name, struct arena *arena) {
     return other == rest ? name : arena_format(arena, "%.*s%s", (int)(rest - name), name, other);
 }
 
-const char *metric_alias(const struct metric *metric) {
-    for (size_t i = 0; i < ALIASES; i++) {
-        if (strcmp(aliases[i].name, metric->name) == 0) {
-            return aliases[i].alias;
-        }
-    }
-    return NULL;
-}
-
 bool metric_takes_offset(const struct metric *metric) {
     return metric->name[strlen(metric->name) - 1] == '.';
 }

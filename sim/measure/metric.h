@@ -85,7 +85,6 @@ const struct metric *metric_find_prefixed(const char *name);
  * names with this function before you compare them with results. `name` may have a workload's prefix. Returns `name`
  * itself, or a text that lasts as long as `arena`. */
 const char *metric_released_name(const char *name, struct arena *arena);
-const char *metric_alias(const struct metric *metric); /* NULL: none */
 
 /* In a feed, a load is a read and a post is a write. Writes "load.stale.share" for "read.stale.share", and so on; false
  * if `name` has no such counterpart. A run answers to both names, but lists and stores only the feed's. */

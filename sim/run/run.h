@@ -148,9 +148,6 @@ const struct window *run_expectation_window(const struct run *run, const struct 
                                             struct window *own, struct interval *interval);
 bool expectation_allows(const struct expectation *expectation, double value); /* the value is within its bounds */
 
-/* For an upper bound on the latency of clients that holds: whether it is missed if failed requests count as slower than
- * any bound. */
-bool run_misses_bound_by_failures(const struct run *run, const struct run_expectation *judged);
 sim_time
 run_progress_limit(const struct scenario *scenario); /* the time that the check progress allows for a recovery */
 

@@ -3,6 +3,8 @@
 #include "sim/base/memory.h"
 #include "sim/scenario/designs.h"
 #include "sim/scenario/read/reader.h"
+#include "sim/scenario/results.h"
+#include "sim/scenario/upgrade.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -209,7 +211,7 @@ static bool is_key(const char *name, const char *path) {
 
 static bool has_role(const struct object_type *type, const char *path, unsigned roles) {
     for (const struct field *field = type->fields; field->name != NULL; field++) {
-        if (is_key(field->name, path) || is_key(field->alias, path)) {
+        if (is_key(field->name, path) || is_key(upgrade_old_key(type->name, field->name), path)) {
             return (field->role & roles) != 0;
         }
     }
@@ -256,6 +258,11 @@ void derive_use_datagrams(cJSON *tree) {
         network = designs_add(tree, "network", cJSON_CreateObject());
     }
     designs_add(network, "transport", cJSON_CreateString("datagram"));
+}
+
+void derive_mark_failure(cJSON *tree) {
+    cJSON_DeleteItemFromObjectCaseSensitive(tree, "results");
+    cJSON_AddNumberToObject(tree, "results", RESULTS_NUMBER);
 }
 
 void derive_set_title(cJSON *tree, const char *title) {

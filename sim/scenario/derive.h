@@ -46,8 +46,9 @@ bool derive_drops_setting(const char *setting, unsigned roles); /* whether that 
 /* A workload of the tree, by its index in the scenario; NULL after the last one. */
 cJSON *derive_workload(const cJSON *tree, uint32_t index);
 
-void derive_set_seed(cJSON *object, uint64_t seed);   /* of a tree, or of its "chance" */
+void derive_set_seed(cJSON *object, uint64_t seed);   /* of a tree, or of its "reseed" */
 void derive_set_tie_salt(cJSON *tree, uint64_t salt); /* 0: the tree keeps its own */
+void derive_mark_failure(cJSON *tree); /* if it passes under later rules, the report says so (results.h) */
 void derive_set_title(cJSON *tree, const char *title);
 void derive_use_datagrams(cJSON *tree); /* for a tree that states no transport: its products get no TCP */
 

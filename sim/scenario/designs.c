@@ -19,7 +19,7 @@ const char *designs_named_by(const char *setting) {
 uint32_t designs_count_changes(const char *const *sets, uint32_t count) {
     uint32_t changes = 0;
     for (uint32_t i = 0; i < count; i++) {
-        changes += designs_named_by(sets[i]) == NULL && !text_is_same(sets[i], STRICT_SETTING);
+        changes += designs_named_by(sets[i]) == NULL;
     }
     return changes;
 }
@@ -91,13 +91,13 @@ cJSON *designs_next_workload(const cJSON *root, const cJSON *before) {
 }
 
 static const char *workload_text(const cJSON *root, const char *key) {
-    const cJSON *several = json_get(root, "workloads");
-    return cJSON_GetStringValue(json_get(several != NULL ? several->child : json_get(root, "workload"), key));
+    return cJSON_GetStringValue(json_get(designs_next_workload(root, NULL), key));
 }
 
 /* NULL: there are several systems, and the workload names none. */
-static const char *target_name(const cJSON *root) {
-    const char *named = workload_text(root, "target"), *kind = workload_text(root, "kind");
+static const char *target_name_of(const cJSON *root, const cJSON *workload) {
+    const char *named = cJSON_GetStringValue(json_get(workload, "target"));
+    const char *kind = cJSON_GetStringValue(json_get(workload, "kind"));
     const cJSON *systems = json_get(root, "systems");
     if (named != NULL) {
         return named;
@@ -108,9 +108,38 @@ static const char *target_name(const cJSON *root) {
     return kind != NULL && strcmp(kind, "feed") == 0 ? "feed" : "store";
 }
 
-cJSON *designs_target(const cJSON *root) {
-    cJSON *target = cJSON_GetObjectItemCaseSensitive(json_get(root, "systems"), target_name(root));
+static const char *target_name(const cJSON *root) {
+    return target_name_of(root, designs_next_workload(root, NULL));
+}
+
+cJSON *designs_target_of(const cJSON *root, const cJSON *workload) {
+    cJSON *target = cJSON_GetObjectItemCaseSensitive(json_get(root, "systems"), target_name_of(root, workload));
     return cJSON_IsObject(target) ? target : NULL;
+}
+
+cJSON *designs_target(const cJSON *root) {
+    return designs_target_of(root, designs_next_workload(root, NULL));
+}
+
+bool designs_is_target(const cJSON *root, const cJSON *system) {
+    bool is_target = designs_target(root) == system; /* also without a workload */
+    for (const cJSON *load = designs_next_workload(root, NULL); load != NULL;
+         load = designs_next_workload(root, load)) {
+        is_target = is_target || designs_target_of(root, load) == system;
+    }
+    return is_target;
+}
+
+static bool has_several_targets(const cJSON *root) {
+    const char *first = workload_text(root, "target");
+    for (const cJSON *load = designs_next_workload(root, NULL); load != NULL && first != NULL;
+         load = designs_next_workload(root, load)) {
+        const char *target = cJSON_GetStringValue(json_get(load, "target"));
+        if (target != NULL && !text_is_same(target, first)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 void designs_name_target(const cJSON *root, const char *name) {
@@ -215,6 +244,11 @@ static bool uses_system(const cJSON *entry, const char *name) {
 static bool replace_target(struct source *source, cJSON *entry) {
     static const char *const of_model[] = {"model",    "like",  "params",     "uses", "endpoints",
                                            "consumes", "every", "named_keys", "homes"};
+    if (has_several_targets(source->tree)) {
+        return fail(source, entry,
+                    "the workloads call different systems, so it is not clear which one this design replaces; "
+                    "expected {\"systems\": {NAME: ...}}");
+    }
     const char *name = target_name(source->tree);
     if (name != NULL && workload_text(source->tree, "target") == NULL && uses_system(entry, name) &&
         designs_is_system(designs_target(source->tree))) { /* the design stands in front of the only system */

@@ -14,7 +14,7 @@ enum { DESIGNS_MOST = 26, DESIGN_NAME_BYTES = 100 };
  * command that goes over the designs itself names each in struct scenario_options. */
 #define DESIGN_SETTING "design="
 const char *designs_named_by(const char *setting);                       /* NULL: it is another setting */
-uint32_t designs_count_changes(const char *const *sets, uint32_t count); /* without a choice of design, and --strict */
+uint32_t designs_count_changes(const char *const *sets, uint32_t count); /* without a choice of design */
 
 /* Whether a setting changes the "designs" themselves, and so must be applied before one is chosen. */
 bool designs_are_changed_by(const char *setting);
@@ -30,9 +30,11 @@ const char *designs_chosen_name(const struct scenario *scenario); /* NULL: the f
 void designs_add_defaults(const struct scenario *scenario, const char *before, struct text *out);
 
 bool designs_is_system(const cJSON *entry);
-/* The system that the first workload calls; NULL: there is none, or it is not clear which. */
 void designs_name_target(const cJSON *root, const char *name); /* in each workload that names none */
-cJSON *designs_target(const cJSON *root);
+/* The system that the workload calls; NULL: there is none, or it is not clear which. */
+cJSON *designs_target_of(const cJSON *root, const cJSON *workload);
+cJSON *designs_target(const cJSON *root);                       /* that of the first workload */
+bool designs_is_target(const cJSON *root, const cJSON *system); /* of any workload */
 
 void designs_place(cJSON *item, int place); /* gives the item and all values in it this `valueint` (json.h) */
 /* Adds an object or another value that no file has. Messages about it point to its parent. */

@@ -2,6 +2,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/scenario/read/reader.h"
+#include "sim/scenario/upgrade.h"
 
 #include <string.h>
 
@@ -34,10 +35,6 @@ struct scenario_identity scenario_identity(const cJSON *tree) {
     struct text run = {0}, expectations = {0};
     const cJSON *expectation;
     add_members(&scenario_type, tree, &run);
-    const double version = cJSON_GetNumberValue(json_get(tree, "version"));
-    if (version > SCENARIO_FIRST_VERSION) { /* a file may state the first version, or leave it out */
-        text_add(&run, "version %.0f\n", version);
-    }
     text_add(&expectations, "expect");
     cJSON_ArrayForEach(expectation, json_get(tree, "expect")) {
         add_members(&expectation_type, expectation, &expectations);
@@ -47,6 +44,7 @@ struct scenario_identity scenario_identity(const cJSON *tree) {
 
 struct scenario_identity scenario_identity_of_text(const char *resolved) {
     cJSON *tree = cJSON_Parse(resolved);
+    upgrade_inner_scenario(tree);
     struct scenario_identity identity = tree != NULL ? scenario_identity(tree) : (struct scenario_identity){0, 0};
     cJSON_Delete(tree);
     return identity;

@@ -4,7 +4,6 @@
 
 /* All costs are in nanoseconds. */
 const struct machine_config typical_machine = {
-    .is_stated = true,
     .cores = 8,
     .bits_per_second = 10e9,
     .costs = {.read = 154000, .write = 140000, .message = 30000, .entry = 20000, .kilobyte = 7500}};

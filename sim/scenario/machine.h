@@ -1,4 +1,4 @@
-/* The key "machine": what a scenario's nodes get in place of free processors and ports. results/machine has the fits.
+/* The key "machine": the processors and ports of a scenario's nodes. results/machine has the fits.
  */
 #ifndef SIM_SCENARIO_MACHINE_H
 #define SIM_SCENARIO_MACHINE_H
@@ -6,7 +6,8 @@
 #include "sim/machine/config.h"
 
 struct machine_config {
-    bool is_stated; /* false: the machine is ideal, and nothing else here applies */
+    bool is_ideal;   /* processors and ports take no time, and nothing below applies */
+    bool is_assumed; /* it is ideal only because of the textbook defaults */
     bool has_own_cores, has_own_port, has_own_costs;
     uint32_t cores;
     double bits_per_second;

@@ -12,8 +12,8 @@
 #include "sim/load/config.h"
 #include "sim/machine/config.h"
 #include "sim/measure/metric.h"
+#include "sim/scenario/defaults/sets.h"
 #include "sim/scenario/machine.h"
-#include "sim/scenario/version.h"
 
 struct challenge;
 struct cJSON;
@@ -89,10 +89,9 @@ struct named_designs {
     /* JSON with the "systems" and the array of "workloads" before anything was filled in, and the "differences" from
      * the other designs (designs.h); "" for a draft. */
     const char *written;
-    bool fills_deadline;   /* retries were filled in that last until a deadline of the scenario's own */
-    bool follows_driver;   /* the route or the batch of a product's client library was filled in */
-    bool has_old_timeouts; /* the file has no "version", and the newest one would fill in other timeouts */
-    sim_time settled;      /* the warm-up that was filled in, or would have been without an early fault; 0: none was */
+    bool fills_deadline; /* retries were filled in that last until a deadline of the scenario's own */
+    bool follows_driver; /* the route or the batch of a product's client library was filled in */
+    sim_time settled;    /* the warm-up that was filled in, or would have been without an early fault; 0: none was */
 };
 
 /* ---- The whole scenario ---- */
@@ -125,7 +124,8 @@ struct service_outline {
 struct scenario {
     const char *path;                      /* as given */
     const char *title, *question, *answer; /* question and answer may be NULL */
-    struct scenario_version version;       /* the row of its "version" */
+    struct default_set defaults;
+    uint32_t results; /* of a saved failure: the number of results.h under which it failed; 0: it is none */
     uint64_t seed;
     uint64_t tie_salt; /* reorders events at the same instant; 0: the order in which they were scheduled */
     struct chance_config chance;
@@ -162,8 +162,6 @@ struct scenario {
     uint32_t guess_count;
     const struct challenge *challenge; /* NULL: the scenario is not a challenge */
     struct named_designs designs;
-    bool has_unitless_metric;    /* in a measured file */
-    uint32_t reading_revision;   /* the newest that has corrected how one of its measured files is read; 0: none */
     const struct script *script; /* script/script.h; NULL: events happen by the clock */
 
     uint32_t node_count;     /* nodes of all systems */
@@ -171,8 +169,9 @@ struct scenario {
     /* JSON that runs without other files: "extends", "let" and --set are applied, and traces are included. The
      * challenge is left out. */
     const char *resolved;
-    const char *warnings; /* lines about settings that are valid but probably not intended; "": none */
-    struct arena arena;   /* holds all of the above */
+    uint64_t written_hash; /* like scenario_hash, but before anything was filled in; 0: it was not read from a text */
+    const char *warnings;  /* lines about settings that are valid but probably not intended; "": none */
+    struct arena arena;    /* holds all of the above */
 };
 
 /* The models that scenarios can name. */
@@ -195,7 +194,8 @@ struct scenario_options {
     uint64_t seed;
     bool is_draft;     /* the caller only looks at the settings: the scenario gets no `resolved` and no `warnings` */
     bool keeps_origin; /* also if nothing changes the scenario, so that derive_from_origin can read it again */
-    bool is_resolved;  /* for scenario_of_tree: the tree has no "extends", "let", "designs" or aliases */
+    bool is_resolved;  /* for scenario_of_tree: the tree has no "extends", "let", "designs" or old keys */
+    bool is_untimed;   /* the caller decides the order of events, as a script does: the machine is ideal by default */
     /* One of the file's "designs". NULL: the one that "design=NAME" among `sets` names, or else the first. */
     const char *design;
     const struct cJSON *designs; /* replaces the file's "designs"; NULL: they stay */

@@ -10,7 +10,7 @@
 
 enum { SOURCE_MOST_FILES = 32 };
 
-/* A key that the author has written under an alias. */
+/* A key that the author has written under its old name. */
 struct renamed_key {
     int place; /* of its item */
     const char *written, *name;

@@ -272,7 +272,7 @@ static bool check_defaults(const struct model *model, struct text *error) {
     for (size_t i = 0; i < sizeof sizes / sizeof sizes[0] && !is_good; i++) {
         char text[256];
         int length = snprintf(text, sizeof text,
-                              "{\"version\": 1, \"title\": \"-\", \"duration\": \"1s\", "
+                              "{\"defaults\": \"textbook\", \"title\": \"-\", \"duration\": \"1s\", "
                               "\"systems\": {\"it\": {\"model\": \"%s\", \"nodes\": %d}}}",
                               model->name, sizes[i]);
         struct scenario *scenario =

@@ -28,7 +28,6 @@ study_sources += ext_study
 # Sources that need processes, signals or SQLite, which a web page lacks.
 many_sources = [
   'baseline/baseline.c',
-  'baseline/baseline_excuse.c',
   'baseline/baseline_guarantees.c',
   'baseline/baseline_judge.c',
   'baseline/baseline_read.c',
@@ -41,7 +40,6 @@ many_sources = [
   'sweep/compare.c',
   'sweep/points.c',
   'sweep/points_write.c',
-  'sweep/released_scenarios.c',
   'sweep/requested_seeds.c',
   'sweep/store.c',
   'sweep/store_merge.c',

@@ -72,14 +72,14 @@ static void add_operation(cJSON *list, sim_time at, const char *kind, uint64_t u
 }
 
 static struct scenario *with_operations(const struct scenario *design, uint64_t seed, const struct watch *watch) {
-    static const char *const replaced[] = {"besides", "extra_operations", "judged"};
+    static const char *const replaced[] = {"extra_operations", "judged"};
     cJSON *tree = derive_tree(design), *workload = derive_workload(tree, 0);
     derive_drop(tree, KEY_EXPERIMENT);
     derive_set_seed(tree, seed);
     for (size_t i = 0; i < sizeof replaced / sizeof replaced[0]; i++) {
         cJSON_DeleteItemFromObjectCaseSensitive(workload, replaced[i]);
     }
-    cJSON *list = cJSON_AddArrayToObject(workload, "besides");
+    cJSON *list = cJSON_AddArrayToObject(workload, "extra_operations");
     add_operation(list, watch->post_at, "post", watch->author);
     add_operation(list, watch->load_at, "load", watch->reader);
     struct scenario *tried = derive_read(design, tree, NULL);

@@ -9,7 +9,6 @@
 
 const char usual_scenario[] =
     "{\n"
-    "  \"version\": 2,\n"
     "  \"title\": \"" USUAL_TITLE "\",\n"
     "  \"seed\": 9,\n" /* the first election after a cut of Virginia then has no split vote */
     "  \"duration\": \"30s\",\n"

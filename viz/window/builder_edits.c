@@ -249,8 +249,7 @@ static void change_shared(struct player *player, struct edit *edit, struct input
         feed_dial_turn(edit, (enum feed_dial)input.index, verb == VERB_MORE);
         break;
     case INPUT_MACHINE:
-        edit_put(edit, "machine",
-                 machine_choices[verb].value != NULL ? cJSON_Parse(machine_choices[verb].value) : NULL);
+        edit_put(edit, "machine", cJSON_Parse(machine_choices[verb].value));
         break;
     case INPUT_NO_FAULT:
         edit_remove_fault(edit, input.index);

@@ -11,7 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
-const struct machine_choice machine_choices[] = {{"infinitely fast: load never slows them", NULL},
+const struct machine_choice machine_choices[] = {{"infinitely fast: load never slows them", "\"ideal\""},
                                                  {"2 cores", "{\"cores\": 2}"},
                                                  {"typical: 8 cores, 10 Gbit/s", "\"typical\""},
                                                  {"32 cores", "{\"cores\": 32}"},
@@ -168,7 +168,7 @@ struct phrase input_label(const struct player *player, struct input input) {
 
 static struct phrase machine_words(const struct scenario *design) {
     const struct machine_config *machine = &design->machine;
-    if (!machine->is_stated) {
+    if (machine->is_ideal) {
         const struct system_config *system = edit_target(design);
         const bool has_own =
             system->has_default_service || system->type_services != NULL || system->has_request_service;

@@ -114,6 +114,7 @@ struct phrase findings_verdict(enum verdict verdict, uint32_t warnings);
 const struct run_finding *findings_find_worst(const struct findings *findings);
 /* The finding which says that every run lacked evidence (sim/run/verdict/lack.h); NULL: some run had it. */
 const struct run_finding *findings_find_lack(const struct findings *findings);
+const struct run_finding *findings_find_doubt(const struct findings *findings); /* the first; NULL: none */
 bool finding_is_worse(const struct run_finding *one, const struct run_finding *other);
 /* Whether `one` says all that `other` says, apart from its figure: if nobody is served, no write succeeds. */
 bool finding_includes(const struct run_finding *one, const struct run_finding *other);

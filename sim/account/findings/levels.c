@@ -1,10 +1,9 @@
-/* The level of a finding in one scenario. Its row gives the usual one. The strict levels make some findings failures,
- * and the scenario's "allow" and "deny" have the last word. */
+/* The level of a finding in one scenario. Its row gives the usual one. Some findings fail a scenario that
+ * does not expect them, and the scenario's "allow" and "deny" have the last word. */
 #include "sim/account/findings/detectors.h"
 
 #include "sim/check/progress/progress.h"
 #include "sim/measure/direction.h"
-#include "sim/scenario/model_traits.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -44,24 +43,7 @@ static bool is_expected(const struct scenario *scenario, const char *expected_by
     return false;
 }
 
-/* ---- The strict levels ---- */
-
-/* A store that resolves conflicts drops one of two writes by design. Without a fault that destroys data or skews a
- * clock, it has no other way to lose one. */
-static bool loses_only_conflicts(const struct scenario *scenario) {
-    for (uint32_t i = 0; i < scenario->fault_count; i++) {
-        const enum fault_kind kind = scenario->faults[i].kind;
-        if (fault_harms(kind, HARM_DOWN | HARM_DISK) || fault_kinds[kind].acts_on == FAULT_ON_CLOCKS) {
-            return false;
-        }
-    }
-    for (uint32_t i = 0; i < scenario->workload_count; i++) {
-        if (traits_parameter(scenario->systems[scenario->workloads[i].target].model, "conflicts") == NULL) {
-            return false;
-        }
-    }
-    return true;
-}
+/* ---- Failures ---- */
 
 static bool had_time_to_recover(const struct run *run) {
     sim_time healed;
@@ -70,8 +52,6 @@ static bool had_time_to_recover(const struct run *run) {
 
 static bool is_serious(const struct run *run, const struct run_finding *finding) {
     switch (finding->kind) {
-    case FINDING_WRITES_LOST:
-        return !loses_only_conflicts(run->scenario);
     case FINDING_FAILS_WITHOUT_FAULT:
         return finding->most * (1 - load_rejected_part(run->load)) > MANY_FAILURES;
     case FINDING_NO_RECOVERY:
@@ -83,7 +63,7 @@ static bool is_serious(const struct run *run, const struct run_finding *finding)
     }
 }
 
-static bool fails_if_strict(const struct run *run, const struct run_finding *finding) {
+static bool fails_unexpected(const struct run *run, const struct run_finding *finding) {
     const char *expected_by = finding_kinds[finding->kind].expected_by;
     return expected_by != NULL && !run->options.is_compared && !run->was_stopped && is_serious(run, finding) &&
            !is_expected(run->scenario, expected_by);
@@ -150,42 +130,17 @@ static int compare_findings(const void *a, const void *b) {
     return finding_compare(a, b);
 }
 
-static void add_name(struct phrase *names, const char *name) {
-    if (strstr(names->text, name) == NULL) {
-        *names = phrase_of("%s%s%s", names->text, names->text[0] != '\0' ? ", " : "", name);
-    }
-}
-
-/* `names` are the findings that only the strict levels would make failures. */
-static void add_version_note(const struct run *run, struct phrase names, struct findings *findings) {
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        const struct run_expectation *it = &run->expectations[i];
-        if (it->verdict != VERDICT_VIOLATED && !it->is_gone && run_misses_bound_by_failures(run, it)) {
-            add_name(&names, it->expectation->subject);
-        }
-    }
-    if (names.text[0] != '\0') {
-        findings_add(findings, &(struct run_finding){.kind = FINDING_VERSION_DIFFERS, .subject = names});
-    }
-}
-
 bool levels_apply(const struct run *run, struct findings *findings) {
     const struct scenario *scenario = run->scenario;
-    struct phrase if_strict = {""};
     bool has_failure = false;
     for (struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
         if (it->is_only_in_twin || is_allowed(scenario, it->kind)) {
             it->level = FINDING_NOTE;
-        } else if (is_denied(scenario, it) || (scenario->version.is_strict && fails_if_strict(run, it))) {
+        } else if (is_denied(scenario, it) || fails_unexpected(run, it)) {
             it->level = FINDING_FAILURE;
             has_failure = true;
-        } else if (fails_if_strict(run, it)) {
-            add_name(&if_strict, finding_kinds[it->kind].name);
         }
     }
     qsort(findings->items, findings->count, sizeof findings->items[0], compare_findings);
-    if (!scenario->version.is_strict && !has_failure && run->verdict != VERDICT_VIOLATED) {
-        add_version_note(run, if_strict, findings);
-    }
     return has_failure;
 }

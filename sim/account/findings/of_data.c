@@ -7,6 +7,7 @@
 #include "sim/run/verdict/claimed.h"
 #include "sim/run/verdict/covered_loss.h"
 #include "sim/run/verdict/stale_doubt.h"
+#include "sim/scenario/model_traits.h"
 
 static double value_of(const struct run *run, const char *metric) {
     double value;
@@ -27,6 +28,18 @@ static bool passes_as_durable(const struct run *run) {
         }
     }
     return false;
+}
+
+/* A store that evicts keys promises to keep none, so it has lost nothing when it is empty. */
+static bool has_only_caches(const struct scenario *scenario) {
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        const struct system_config *target = &scenario->systems[scenario->workloads[i].target];
+        const struct traits traits = {.model = target->model, .params = target->params};
+        if (!traits_apply(&traits, "evict=random|lru") || traits_integer(target, "most_keys") <= 0) {
+            return false;
+        }
+    }
+    return scenario->workload_count > 0;
 }
 
 static bool add_lost_writes(const struct run *run, struct findings *findings) {
@@ -119,7 +132,7 @@ static void add_work(const struct run *run, struct findings *findings) {
     }
 }
 
-void detect_data(const struct inquiry *inquiry, struct findings *findings) {
+static void add_losses(const struct inquiry *inquiry, struct findings *findings) {
     const struct run *run = inquiry->run;
     bool is_destroyed = false;
     for (uint32_t i = 1; i < inquiry->cells->period_count; i++) {
@@ -140,6 +153,13 @@ void detect_data(const struct inquiry *inquiry, struct findings *findings) {
             findings_add(findings,
                          &(struct run_finding){.kind = FINDING_LAZY_SYNC, .subject = phrase_of("%s", system->name)});
         }
+    }
+}
+
+void detect_data(const struct inquiry *inquiry, struct findings *findings) {
+    const struct run *run = inquiry->run;
+    if (!has_only_caches(run->scenario)) {
+        add_losses(inquiry, findings);
     }
     add_conflicts(run, findings);
     add_work(run, findings);

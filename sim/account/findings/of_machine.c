@@ -3,11 +3,8 @@
 #include "sim/account/findings/detectors.h"
 
 #include "sim/account/feed_facts.h"
-#include "sim/machine/disk/copy.h"
 
 #include <math.h>
-
-static const double notable_share = 0.5, notable_copy_s = 2;
 
 struct strain {
     double share;
@@ -68,30 +65,9 @@ static struct strain find_strain(const struct inquiry *inquiry, uint32_t index, 
     return greatest;
 }
 
-static struct phrase strain_words(const struct run *run, struct strain strain) {
-    if (strain.share <= notable_share) {
-        return (struct phrase){""};
-    }
-    return phrase_of("this load would need %.0f%% of the %s of %s", 100 * strain.share, strain.part,
-                     cluster_name(run->cluster, strain.node));
-}
-
-static struct phrase long_copy_words(const struct run *run, uint32_t system) {
-    uint32_t count;
-    const struct copy_record *copies = cluster_copies(run->cluster, &count);
-    for (uint32_t i = 0; i < count; i++) {
-        const double seconds = 8 * (double)copies[i].bytes / typical_machine.bits_per_second;
-        if (cluster_system_of(run->cluster, copies[i].to) == system && seconds >= notable_copy_s) {
-            return phrase_of("a copy to %s would need its port for %s", cluster_name(run->cluster, copies[i].to),
-                             phrase_seconds(seconds).text);
-        }
-    }
-    return (struct phrase){""};
-}
-
 void detect_machine(const struct inquiry *inquiry, struct findings *findings) {
     const struct scenario *scenario = inquiry->run->scenario;
-    if (scenario->machine.is_stated || inquiry->fullness->rates == NULL) {
+    if (!scenario->machine.is_assumed || inquiry->fullness->rates == NULL) {
         return;
     }
     for (uint32_t i = 0; i < scenario->system_count; i++) {
@@ -100,14 +76,13 @@ void detect_machine(const struct inquiry *inquiry, struct findings *findings) {
         if (!system->is_replicated && !is_feed_store && !system_is_feed(system)) {
             continue;
         }
-        struct phrase words = strain_words(inquiry->run, find_strain(inquiry, i, is_feed_store));
-        if (words.text[0] == '\0' && has_ideal_port(scenario, system)) {
-            words = long_copy_words(inquiry->run, i);
-        }
-        if (words.text[0] != '\0') {
-            findings_add_detail(
-                findings, FINDING_IDEAL_MACHINE, system->name,
-                phrase_of("at typical costs, %s. Here that work is free: --set machine=typical", words.text));
+        const struct strain strain = find_strain(inquiry, i, is_feed_store);
+        if (strain.share > 1) {
+            findings_add_detail(findings, FINDING_IDEAL_MACHINE, system->name,
+                                phrase_of("on a typical machine, this load would need %.0f%% of the %s of %s; state "
+                                          "\"machine\": \"typical\" or \"ideal\"",
+                                          100 * strain.share, strain.part,
+                                          cluster_name(inquiry->run->cluster, strain.node)));
         }
     }
 }

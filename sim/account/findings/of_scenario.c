@@ -1,7 +1,6 @@
 /* Findings about the scenario itself: settings that are easy to overlook, and faults that prove nothing. */
 #include "sim/account/findings/detectors.h"
 
-#include "sim/account/assumed.h"
 #include "sim/account/design_facts.h"
 #include "sim/base/memory.h"
 #include "sim/caller/route.h"
@@ -14,27 +13,6 @@
 #include <stdlib.h>
 
 /* ---- Clients ---- */
-
-static const char *name_of(const struct workload_config *workload) {
-    return workload->name[0] != '\0' ? workload->name : "clients";
-}
-
-static void add_unplaced_clients(struct findings *findings, const struct run *run,
-                                 const struct workload_config *workload) {
-    const struct system_config *target = &run->scenario->systems[workload->target];
-    bool is_spread = false;
-    for (uint32_t i = 1; i < target->nodes; i++) {
-        is_spread = is_spread || cluster_region_of(run->cluster, target->first_node + i) !=
-                                     cluster_region_of(run->cluster, target->first_node);
-    }
-    if (is_spread && cluster_region_of(run->cluster, workload->first_client) == CONFIG_NO_REGION) {
-        findings_add_detail(
-            findings, FINDING_UNPLACED_CLIENTS, workload->name,
-            phrase_of("%s: they have no region, so they are near every node, and are not cut off with a region. "
-                      "To place them: \"clients\": {\"%s\": %u}",
-                      name_of(workload), run->scenario->network.regions[0], workload->clients));
-    }
-}
 
 static void add_spared_clients(struct findings *findings, const struct scenario *scenario) {
     static const char *const directions[] = {"", "from", "to", "from and to"};
@@ -206,7 +184,7 @@ static void add_idle_clients(struct findings *findings, const struct run *run, c
     const struct system_config *target = &run->scenario->systems[workload->target];
     const bool has_rate = workload->arrivals == ARRIVALS_POISSON || workload->arrivals == ARRIVALS_UNIFORM;
     const bool learns = route_learns(workload->policy.route) || workload->policy.avoid_down > 0;
-    if (!run->scenario->version.starts_clients || !has_rate || !learns || target->client_nodes > 0) {
+    if (!run->scenario->defaults.starts_clients || !has_rate || !learns || target->client_nodes > 0) {
         return;
     }
     const bool is_idle = workload->clients > 1 && workload->rate > 0 && workload->rate <= workload->clients;
@@ -262,22 +240,6 @@ static void add_few_clients(struct findings *findings, const struct run *run, co
     }
 }
 
-static void add_quorums_apart(struct findings *findings, const struct scenario *scenario) {
-    enum { USUAL_REPLICAS = 3 };
-    const struct system_config *system = &scenario->systems[scenario->workloads[0].target];
-    const struct traits traits = {.model = system->model, .params = system->params};
-    if (!traits_apply(&traits, "read_level=counts write_level=counts scope=global")) {
-        return;
-    }
-    const long long r = traits_integer(system, "r"), w = traits_integer(system, "w");
-    if (r + w > USUAL_REPLICAS && r + w <= assumed_replicas(scenario)) {
-        findings_add_detail(findings, FINDING_QUORUMS_APART, system->name,
-                            phrase_of("r %lld and w %lld do not overlap, because the assumed n is %u; they do with "
-                                      "n=%lld",
-                                      r, w, assumed_replicas(scenario), r + w - 1));
-    }
-}
-
 void detect_scenario(const struct inquiry *inquiry, struct findings *findings) {
     const struct run *run = inquiry->run;
     const struct scenario *scenario = run->scenario;
@@ -286,16 +248,11 @@ void detect_scenario(const struct inquiry *inquiry, struct findings *findings) {
     if (scenario->workload_count > 0) {
         add_spared_clocks(findings, scenario);
         add_spared_leader(findings, run, scenario->workloads[0].target);
-        add_quorums_apart(findings, scenario);
     }
     add_idle_faults(findings, run);
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
         add_idle_clients(findings, run, &scenario->workloads[i]);
         add_few_clients(findings, run, &scenario->workloads[i]);
-        add_unplaced_clients(findings, run, &scenario->workloads[i]);
-    }
-    if (scenario->designs.has_old_timeouts) {
-        findings_add(findings, &(struct run_finding){.kind = FINDING_NO_VERSION});
     }
     if (regions_are_estimated(&scenario->network)) {
         findings_add(findings, &(struct run_finding){.kind = FINDING_ESTIMATED_RTT});

@@ -10,7 +10,7 @@
 #include "sim/run/words/check_scope.h"
 #include "sim/run/words/expectation.h"
 #include "sim/run/words/names.h"
-#include "sim/scenario/saved_failure.h"
+#include "sim/scenario/results.h"
 
 #include <string.h>
 
@@ -148,16 +148,15 @@ static void add_unclaimed_passes(const struct run *run, struct findings *finding
     }
 }
 
-/* A hunt's failure depends on luck. Any other saved failure is in doubt only after a correction. */
+/* A hunt's failure depends on luck. Any other saved failure is in doubt only under other rules. */
 static void add_gone_failure(const struct run *run, struct findings *findings) {
     const struct scenario *scenario = run->scenario;
     if (run->verdict != VERDICT_HOLDS || scenario->is_changed || run->was_stopped || scenario->origin.has_seed) {
         return;
     }
     struct text detail = {0};
-    saved_failure_add_corrections(scenario, &detail);
-    if (detail.length > 0) {
-        text_add(&detail, ". To look for it again: spacelike hunt ");
+    if (scenario->results != 0 && scenario->results != RESULTS_NUMBER) {
+        text_add(&detail, "the rules of Spacelike have changed since. To look for it again: spacelike hunt ");
         shell_path(&detail, scenario->path);
     }
     const bool is_hunted =

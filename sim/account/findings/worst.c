@@ -57,6 +57,15 @@ const struct run_finding *findings_find_worst(const struct findings *findings) {
 }
 
 /* An undecided check or expectation has its reason as a detail. */
+const struct run_finding *findings_find_doubt(const struct findings *findings) {
+    for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
+        if (it->level == FINDING_DOUBT) {
+            return it;
+        }
+    }
+    return NULL;
+}
+
 static bool is_lack(const struct run_finding *finding) {
     return finding->kind == FINDING_UNDECIDED && finding->detail.text[0] == '\0';
 }

@@ -31,27 +31,20 @@ static void add_calls(const struct scenario *scenario, const struct workload_con
                       struct client_calls *calls) {
     const size_t nodes = scenario->systems[workload->target].nodes, unplaced = scenario->network.region_count;
     bool *is_listed = memory_new((unplaced + 1) * nodes, sizeof *is_listed); /* by place and first node */
-    /* The first fatal set that is found gets named, so the order of the file's regions must not decide. */
-    uint32_t *by_turn = memory_new(workload->clients + (size_t)1, sizeof *by_turn);
     for (uint32_t client = 0; client < workload->clients; client++) {
-        by_turn[workload_turn_of(workload, client)] = client;
-    }
-    for (uint32_t turn = 0; turn < workload->clients; turn++) {
-        const uint32_t client = by_turn[turn];
         struct planned_call call = {.policy = &workload->policy,
                                     .system = workload->target,
                                     .request = access == ACCESS_READ ? SURVIVAL_READ : SURVIVAL_WRITE,
                                     .place = workload->client_regions != NULL ? workload->client_regions[client]
                                                                               : CONFIG_NO_REGION};
         bool *has_first = &is_listed[(call.place != CONFIG_NO_REGION ? call.place : unplaced) * nodes];
-        for (uint32_t left = calls_find_first(scenario, &call, turn); left > 0 && !has_first[call.first]; left--) {
+        for (uint32_t left = calls_find_first(scenario, &call, client); left > 0 && !has_first[call.first]; left--) {
             has_first[call.first] = true;
             calls->items = memory_grow(calls->items, calls->count, sizeof *calls->items);
             calls->items[calls->count++] = call;
             call.first++;
         }
     }
-    free(by_turn);
     free(is_listed);
 }
 

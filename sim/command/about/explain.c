@@ -99,9 +99,7 @@ static void explain_metrics_of(const struct description *to, const char *before,
         char name[128];
         struct text words = {0};
         snprintf(name, sizeof name, "%s%s%s", before, metric->name, metric_takes_offset(metric) ? "5ms" : "");
-        const char *alias = metric_alias(metric);
-        text_add(&words, "%s (%s%s%s)", metric->meaning, units[metric->unit], alias != NULL ? "; also " : "",
-                 alias != NULL ? alias : "");
+        text_add(&words, "%s (%s)", metric->meaning, units[metric->unit]);
         describe_term(to, name, words.bytes);
         text_free(&words);
     }
@@ -142,11 +140,7 @@ static bool explain_metric(const struct description *to, const char *name) {
         return false;
     }
     struct text words = {0};
-    const char *alias = metric_alias(metric);
     text_add(&words, "%s: %s. %s. A metric", name, metric->meaning, direction_words(name));
-    if (alias != NULL) {
-        text_add(&words, " (in results: %s; newer name: %s)", metric->name, alias);
-    }
     text_add(&words, "; for all metrics: spacelike explain metrics");
     describe_words(to, 0, words.bytes);
     text_free(&words);
@@ -234,7 +228,8 @@ static void explain_findings(const struct description *to) {
     describe_words(to, 0,
                    "A finding is one fact about a run that you should know. Every command shows the same findings. A "
                    "failure or an undecided result changes the exit status; a warning or a note does not. Below are "
-                   "the usual levels. In version 2, some warnings are failures, and a scenario can change a level with "
+                   "the usual levels. Some warnings are failures unless the scenario expects them, and a scenario can "
+                   "change a level with "
                    "\"allow\" and \"deny\". "
                    "`spacelike explain NAME` says what to do about one.");
     for (enum finding_level level = 0; level < FINDING_LEVELS; level++) {
@@ -264,7 +259,7 @@ static bool explain_finding(const struct description *to, const char *name) {
     describe_words(to, 2, it->advice);
     if (it->expected_by != NULL) {
         text_add(to->out, "\n");
-        describe_words(to, 2, "With \"version\": 2 or --strict, it can be a failure, with the exit status 1.");
+        describe_words(to, 2, "It can be a failure, with the exit status 1, unless the scenario expects it.");
     }
     if (!it->is_fixed) {
         text_add(to->out, "\n");

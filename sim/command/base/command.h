@@ -58,6 +58,7 @@ struct command {
     struct operands operands;
     const struct option_row *options;            /* NULL: none */
     const struct run_addition *const *additions; /* their options follow its own; NULL: none */
+    const char *idle_flags; /* accepted and not shown, because they state the default; with spaces between */
     /* Called only with a command line that satisfies `operands` and `options`. */
     enum exit_status (*run)(const struct invocation *line);
     bool takes_plugins; /* the command uses models, so it accepts --plugin and --program */

@@ -46,7 +46,7 @@ static void find_place(struct github_failure *failure) {
 static void annotate(struct github_failure failure, int to) {
     struct text out = {0};
     find_place(&failure);
-    text_add(&out, "::%s file=", failure.is_tolerated ? "warning" : "error");
+    text_add(&out, "::error file=");
     add_escaped(&out, strncmp(failure.path, "./", 2) == 0 ? failure.path + 2 : failure.path, true);
     if (failure.line != 0) {
         text_add(&out, ",line=%u,col=%u", failure.line, failure.column);

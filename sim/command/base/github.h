@@ -8,8 +8,7 @@
 struct github_failure {
     const char *path, *label; /* "seed 7", or "" */
     const char
-        *output;       /* lines; the first one says what failed, and one that begins with "replay: " how to repeat it */
-    bool is_tolerated; /* it does not fail the job */
+        *output; /* lines; the first one says what failed, and one that begins with "replay: " how to repeat it */
     uint32_t line, column; /* position of the expectation; 0: unknown */
 };
 

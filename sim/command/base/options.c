@@ -232,12 +232,14 @@ static bool take_option(struct invocation *line, int *at) {
     return true;
 }
 
-static bool take_words(struct invocation *line) {
+static bool take_words(const struct command *command, struct invocation *line) {
     bool has_options = true;
     for (int i = 0; i < line->word_count; i++) {
         char *word = line->words[i];
         if (has_options && strcmp(word, "--") == 0) {
             has_options = false;
+        } else if (has_options && command->idle_flags != NULL && text_has_word(command->idle_flags, word)) {
+            continue;
         } else if (has_options && word[0] == '-' && word[1] != '\0') {
             if (!take_option(line, &i)) {
                 return false;
@@ -409,15 +411,6 @@ static void add_design_setting(const struct invocation *line) {
     }
 }
 
-/* So does --strict (version.h). Hunts have a --strict of their own. */
-static void add_strict_setting(const struct invocation *line) {
-    struct option_state *sets = find(line, "--set", strlen("--set"));
-    if (sets != NULL && option_exists(line, "--strict") && option_given(line, "--strict") &&
-        strcmp(line->command, "hunt") != 0) {
-        sets->texts.items[sets->texts.count++] = STRICT_SETTING;
-    }
-}
-
 /* People often mean a number of seeds. */
 static void note_single_seed(const struct invocation *line) {
     const struct option_state *seeds = find(line, "--seeds", strlen("--seeds"));
@@ -438,7 +431,7 @@ bool options_read(const struct command *command, char *const *words, int count, 
                                 .word_owner = memory_new((size_t)count, sizeof(struct option_state *)),
                                 .word_count = count};
     add_rows(line, command);
-    bool is_good = take_words(line);
+    bool is_good = take_words(command, line);
     if (is_good) {
         fall_back_on_shipped(line);
     }
@@ -455,7 +448,6 @@ bool options_read(const struct command *command, char *const *words, int count, 
         is_good = read_values(line->command, &line->options[i]);
     }
     add_design_setting(line);
-    add_strict_setting(line);
     is_good = is_good && check_together(line) && outputs_check(line);
     if (is_good) {
         note_single_seed(line);

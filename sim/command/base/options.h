@@ -67,7 +67,6 @@ struct option_row {
     .help = "use this seed instead of the scenario's"
 #define ROW_SET_FOR(words) .name = "--set", .type = OPTION_TEXT, .value = "PATH=VALUE", .repeats = true, .help = (words)
 #define ROW_SET ROW_SET_FOR("change a value of the scenario")
-#define ROW_STRICT .name = "--strict", .help = "fail on lost writes and similar findings, as scenarios of version 2 do"
 #define ROW_DESIGN_OR(words)                                                                                           \
     .name = "--design", .type = OPTION_TEXT, .value = "NAME", .otherwise = (words),                                    \
     .help = "one of the scenario's \"designs\""

@@ -3,7 +3,6 @@
 #include "sim/account/account.h"
 #include "sim/base/memory.h"
 #include "sim/host/workers.h"
-#include "sim/run/verdict/claimed.h"
 #include "sim/search/trial/trial.h"
 
 #include <stdlib.h>
@@ -11,11 +10,10 @@
 
 struct order {
     const struct scenario *scenario;
-    bool has_goals, is_strict;
+    bool has_goals;
     struct findings *findings;
 };
 
-/* Unless it is strict, a hunt tolerates the violation of a check that no model guarantees. */
 static bool judges_check(const struct order *order, const struct run_check *check) {
     const struct scenario *scenario = order->scenario;
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {
@@ -24,7 +22,7 @@ static bool judges_check(const struct order *order, const struct run_check *chec
             return false;
         }
     }
-    return order->is_strict || !check->was_asked || claimed_holds(scenario, check->name);
+    return true;
 }
 
 static bool is_judged(const struct order *order, const struct run *run, const struct run_finding *finding) {
@@ -71,7 +69,7 @@ static bool take_findings(void *context, const struct worker_result *result) {
     return true;
 }
 
-void as_written_find(const struct scenario *scenario, bool has_goals, bool is_strict, struct findings *findings) {
-    struct order order = {scenario, has_goals, is_strict, findings};
+void as_written_find(const struct scenario *scenario, bool has_goals, struct findings *findings) {
+    struct order order = {scenario, has_goals, findings};
     workers_run(1, 1, run_as_written, take_findings, &order);
 }

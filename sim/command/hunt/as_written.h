@@ -7,7 +7,7 @@
 #include "sim/scenario/scenario.h"
 
 /* Adds the failures of that run. Those that a hunt does not judge become warnings: missed bounds unless `has_goals`,
- * checks that no model guarantees unless `is_strict`, and denied findings that are not about service. */
-void as_written_find(const struct scenario *scenario, bool has_goals, bool is_strict, struct findings *findings);
+ * checks with "only_own_faults", and denied findings that are not about service. */
+void as_written_find(const struct scenario *scenario, bool has_goals, struct findings *findings);
 
 #endif

@@ -314,10 +314,8 @@ static enum exit_status report(const struct hunt_options *options, const struct 
     char *paths[HUNT_MOST_FINDINGS] = {NULL};
     struct text errors = {0};
     bool is_open = hunt_lack(result) != NULL || hunt_has_open_goal(result) || !proof_is_complete(options, result) ||
-                   unjudged_lacks_probes(options, result) ||
-                   (options->is_strict ? unjudged_has_open_check(options, result)
-                                       : unjudged_has_only_open_checks(options, result));
-    enum exit_status status = hunt_has_failed(options, result) ? EXIT_BROKE : is_open ? EXIT_INCONCLUSIVE : EXIT_HELD;
+                   unjudged_lacks_probes(options, result) || unjudged_has_open_check(options, result);
+    enum exit_status status = result->finding_count > 0 ? EXIT_BROKE : is_open ? EXIT_INCONCLUSIVE : EXIT_HELD;
     if (findings_count(written, FINDING_FAILURE) > 0) {
         status = EXIT_BROKE;
     }
@@ -367,8 +365,6 @@ static enum exit_status report(const struct hunt_options *options, const struct 
     text_free(&errors);
     if (arguments->outcome != NULL) {
         fill_outcome(options, result, paths, written, arguments);
-    } else {
-        hunt_tell_tolerated(options, result, prints ? stdout : stderr);
     }
     if (prints) {
         const uint64_t runs = result->totals.runs;
@@ -478,7 +474,7 @@ static enum exit_status hunt(const char *operand, const struct arguments *argume
     struct findings *written = memory_new(1, sizeof *written);
     stop_watch();
     if (options.given != NULL) {
-        as_written_find(options.given, arguments->goals, options.is_strict, written);
+        as_written_find(options.given, arguments->goals, written);
         drop_known(arguments->known, written);
     }
     hunt_run(&options, result);
@@ -593,9 +589,6 @@ static enum exit_status hunt_operand(const char *operand, const struct arguments
         }
         swarm.params = arguments->sets;
         swarm.param_count = arguments->set_count;
-        if (options->is_strict) {
-            return usage_error("hunt", "--strict needs a scenario; for a model, use --expect");
-        }
         return arguments->goals ? usage_error("hunt", "--goals needs a scenario; for a model, use --expect")
                                 : hunt_for_goals(operand, arguments, options, &swarm);
     }
@@ -615,8 +608,7 @@ static enum exit_status hunt_operand(const char *operand, const struct arguments
         swarm.varies_own_faults = swarm.adds_unclaimed = true;
         struct hunt_options with_scenario = *options;
         with_scenario.given = scenario;
-        with_scenario.is_strict |= scenario->version.is_strict;
-        swarm.demanded = with_scenario.is_strict && !swarm.goes_beyond ? swarm_find_demanded(scenario) : 0;
+        swarm.demanded = !swarm.goes_beyond ? swarm_find_demanded(scenario) : 0;
         status = hunt_for_goals(operand, arguments, &with_scenario, &swarm);
         free((void *)swarm.calm);
     }
@@ -641,12 +633,11 @@ enum exit_status hunt_for(const struct hunt_order *order, struct hunt_outcome *o
     const struct hunt_options options = {.seed_first = order->seeds.first,
                                          .seed_last = order->seeds.last,
                                          .seconds = order->seconds,
-                                         .jobs = order->jobs,
-                                         .is_strict = order->is_strict};
+                                         .jobs = order->jobs};
     text_add(&arguments.again, "spacelike hunt ");
     shell_word(&arguments.again, order->operand);
-    text_add(&arguments.again, " --for %us --seeds %" PRIu64 "-%" PRIu64 "%s", order->seconds, order->seeds.first,
-             order->seeds.last, order->is_strict ? " --strict" : "");
+    text_add(&arguments.again, " --for %us --seeds %" PRIu64 "-%" PRIu64, order->seconds, order->seeds.first,
+             order->seeds.last);
     single_add_sets(order->sets, &arguments.again);
     if (order->design != NULL) {
         summary_add_option(&arguments.again, "--design", order->design);
@@ -690,7 +681,6 @@ static enum exit_status run_hunt(const struct invocation *line) {
                                          .seconds =
                                              has_end ? (double)option_duration(line, "--for") / 1e9 : otherwise_s,
                                          .jobs = options_jobs(line),
-                                         .is_strict = option_given(line, "--strict"),
                                          .finds_all = option_given(line, "--all")};
     page_command(line, &arguments.again);
     enum exit_status status = hunt_operand(line->operands[0], &arguments, &options);
@@ -717,9 +707,6 @@ static const struct option_row rows[] = {
      .help = "what else has to hold, in the words of reports: 'write.availability in healing at least 90%', 'PA/EL', "
              "'linearizable holds'; or as in a scenario's \"expect\""},
     {.name = "--goals", .help = "for a SCENARIO: also check its expectations of metrics and labels under any faults"},
-    {.name = "--strict",
-     .help = "for a SCENARIO: also fail on a check that it expects to hold, but that its models do not claim; "
-             "always so in version 2"},
     {.name = "--all", .help = "continue after a failure, and count distinct failures; each is saved when it is found"},
     {.name = "--beyond", .help = "also use faults under which the model guarantees nothing"},
     {ROW_OUT_FOLDER, .otherwise = "hunt-NAME",
@@ -751,9 +738,8 @@ const struct command command_hunt = {
              "faults are generated. Violations that it expects are not failures (unless you\n"
              "--set expect=[]). Progress and similar checks, which need sufficient timeouts\n"
              "and capacity, apply only if the scenario asks for them. A check that it expects\n"
-             "to hold is judged even if no model claims it. Such a find is reported and\n"
-             "saved, but changes the exit status only with --strict. The report lists the\n"
-             "scenario's expectations that were not judged, and how to have them judged.\n"
+             "to hold is judged even if no model claims it. The report lists the scenario's\n"
+             "expectations that were not judged, and how to have them judged.\n"
              "Every fifth seed keeps the scenario's own faults, with other times and targets.\n"
              "\n"
              "For real servers, a run has several rounds of faults, and its load varies too.\n"
@@ -792,6 +778,7 @@ const struct command command_hunt = {
                             "  spacelike hunt raft --seeds 1-200\n"
                             "  spacelike hunt raft --set bug=R02 --for 2min\n"
                             "  spacelike hunt scenarios/raft/healthy.json --seeds 1-50\n"},
+    .idle_flags = "--strict",
     .run = run_hunt,
     .takes_plugins = true,
 };

@@ -12,7 +12,6 @@ struct hunt_order {
     const struct findings *known; /* of the scenario's own runs, which the job has reported; NULL: none */
     struct seed_range seeds;
     uint32_t seconds, jobs;
-    bool is_strict;
     const char *out, *report; /* as the options; may be NULL */
     bool is_stdout_taken;
 };

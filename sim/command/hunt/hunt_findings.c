@@ -6,13 +6,11 @@
 
 #include <math.h>
 
-static void add_failures(const struct hunt_options *options, const struct hunt_result *result,
-                         struct findings *findings) {
-    const bool has_failed = hunt_has_failed(options, result);
+static void add_failures(const struct hunt_result *result, struct findings *findings) {
     for (const struct hunt_finding *it = result->findings; it < result->findings + result->finding_count; it++) {
         char check[64];
         const char *name = fingerprint_check_name(&it->trial.fingerprint, check, sizeof check);
-        findings_add(findings, &(struct run_finding){.kind = has_failed ? FINDING_VIOLATED : FINDING_BEYOND_GUARANTEE,
+        findings_add(findings, &(struct run_finding){.kind = FINDING_VIOLATED,
                                                      .subject = phrase_of("%s", name != NULL ? name : "the run")});
     }
 }
@@ -73,7 +71,7 @@ static void add_unchecked(const struct scenario *scenario, const struct hunt_res
 void hunt_findings(const struct hunt_options *options, const struct hunt_result *result, bool has_passed,
                    struct findings *findings) {
     findings_begin(findings, options->seed_first);
-    add_failures(options, result, findings);
+    add_failures(result, findings);
     if (options->given != NULL) {
         add_other_designs(&options->given->designs, findings);
     }

@@ -25,13 +25,12 @@ static void find_line(const struct scenario *given, const struct hunt_finding *f
 
 void hunt_describe_finding(const struct hunt_options *options, const struct hunt_finding *finding, const char *path,
                            struct text *out) {
-    const bool is_tolerated = finding->is_unclaimed && !options->is_strict;
     const struct trial *trial = &finding->trial;
     if (trial->detail[0] == '\0' || !fingerprint_is_crash(&trial->fingerprint)) { /* a crash's detail says it all */
         text_add(out, "%.*s%s", fingerprint_title(&trial->fingerprint), trial->fingerprint.text,
                  trial->detail[0] != '\0' ? ": " : "");
     }
-    text_add(out, "%s%s\n", trial->detail, is_tolerated ? " (no model claims this, so only a strict job fails)" : "");
+    text_add(out, "%s\n", trial->detail);
     const struct phrase beyond = assumed_beyond_words(options, finding->seed);
     if (beyond.text[0] != '\0') {
         text_add(out, "%s\n", beyond.text);
@@ -50,11 +49,9 @@ void hunt_tell_github(const struct hunt_options *options, const struct hunt_resu
     struct phrase labels[HUNT_MOST_FINDINGS];
     for (uint32_t i = 0; i < result->finding_count; i++) {
         const struct hunt_finding *finding = &result->findings[i];
-        const bool is_tolerated = finding->is_unclaimed && !options->is_strict;
         hunt_describe_finding(options, finding, paths[i], &outputs[i]);
         labels[i] = phrase_of("under the faults of seed %" PRIu64, finding->seed);
-        failures[i] = (struct github_failure){
-            .path = operand, .label = labels[i].text, .output = outputs[i].bytes, .is_tolerated = is_tolerated};
+        failures[i] = (struct github_failure){.path = operand, .label = labels[i].text, .output = outputs[i].bytes};
         find_line(options->given, finding, &failures[i]);
     }
     const struct phrase heading = phrase_of("Spacelike's hunt: %" PRIu64 " of %" PRIu64 " runs failed",

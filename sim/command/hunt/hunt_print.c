@@ -360,15 +360,3 @@ void hunt_tell(const struct hunt_options *options, const struct hunt_result *res
     fputs(unjudged.bytes, stdout);
     text_free(&unjudged);
 }
-
-void hunt_tell_tolerated(const struct hunt_options *options, const struct hunt_result *result, FILE *to) {
-    if (result->finding_count == 0 || hunt_has_failed(options, result)) {
-        return;
-    }
-    fprintf(to,
-            "\nThe scenario's expectations FAILED in %" PRIu64 " of %" PRIu64
-            " runs, and `spacelike run` exits with 1 on what was saved.\n"
-            "This hunt's exit status ignores that, because the models do not claim these checks under those faults.\n"
-            "To fail the hunt, add --strict. To keep an expectation out of hunts, give it \"only_own_faults\": true.\n",
-            result->totals.failed, result->totals.runs);
-}

@@ -15,7 +15,4 @@ void hunt_tell_finding(const struct hunt_options *options, const struct hunt_fin
 void hunt_tell_json(const struct hunt_options *options, const struct hunt_result *result, char *const *paths,
                     const struct findings *findings);
 
-/* The advice of a hunt whose failures do not change its exit status; otherwise nothing. */
-void hunt_tell_tolerated(const struct hunt_options *options, const struct hunt_result *result, FILE *to);
-
 #endif

@@ -157,16 +157,6 @@ bool unjudged_has_open_check(const struct hunt_options *options, const struct hu
     return is_open;
 }
 
-bool unjudged_has_only_open_checks(const struct hunt_options *options, const struct hunt_result *result) {
-    for (uint32_t i = 0; options->given != NULL && i < options->given->expectation_count; i++) {
-        const struct expectation *expected = &options->given->expectations[i];
-        if (expected->kind == EXPECT_CHECK && check_set_has(&result->checks_judged, expected->subject)) {
-            return false;
-        }
-    }
-    return unjudged_has_open_check(options, result);
-}
-
 void unjudged_describe(const struct hunt_options *options, const struct hunt_result *result, struct text *out) {
     struct unjudged *list;
     size_t count = find(options, result, &list);

@@ -11,8 +11,6 @@ void unjudged_describe(const struct hunt_options *options, const struct hunt_res
 
 /* Whether the runs had a check that the scenario expects, and none of them gave it a verdict. */
 bool unjudged_has_open_check(const struct hunt_options *options, const struct hunt_result *result);
-/* The same, and no other check that it expects got one. */
-bool unjudged_has_only_open_checks(const struct hunt_options *options, const struct hunt_result *result);
 
 /* Whether a hunted plug-in claims a check whose probes no run has seen. */
 bool unjudged_lacks_probes(const struct hunt_options *options, const struct hunt_result *result);

@@ -696,8 +696,7 @@ void report_run(struct run *run, const struct report_style *style, FILE *to) {
 static void print_next(const struct run *run, const struct findings *findings, const char *replay, FILE *to) {
     const char *const prefix = "spacelike run";
     assert(strncmp(replay, prefix, strlen(prefix)) == 0);
-    const bool is_plain =
-        run->options.tie_salt == 0 && run->options.linear_steps == 0 && strstr(replay, " --strict") == NULL;
+    const bool is_plain = run->options.tie_salt == 0 && run->options.linear_steps == 0;
     struct text next = {0};
     const bool fails_by_finding =
         findings_count(findings, FINDING_FAILURE) > 0 && findings_find(findings, FINDING_VIOLATED) == NULL;

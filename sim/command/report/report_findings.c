@@ -70,16 +70,11 @@ static bool says_what_to_change(enum finding_kind kind) {
     case FINDING_HIDDEN_FAILURES:
     case FINDING_SLOW_SYNCS:
     case FINDING_DISK_TOO_SLOW:
-    case FINDING_REORDERING:
-    case FINDING_LIGHT_COPY:
-    case FINDING_UNCOPIED_DATA:
     case FINDING_NO_CONGESTION:
     case FINDING_LATE_FAULT:
     case FINDING_FEW_REQUESTS:
     case FINDING_SHORT_TIMEOUT:
-    case FINDING_QUORUMS_APART:
     case FINDING_IDLE_CLIENTS:
-    case FINDING_UNPLACED_CLIENTS:
     case FINDING_SPARED_CLIENTS:
     case FINDING_SPARED_LEADER:
     case FINDING_CHANCE_LEADER:
@@ -87,7 +82,6 @@ static bool says_what_to_change(enum finding_kind kind) {
     case FINDING_SUCCESSES_ONLY:
     case FINDING_ADVICE:
     case FINDING_PRODUCT_DIFFERS:
-    case FINDING_VERSION_DIFFERS:
     case FINDING_STORED: /* it has no name of its own */
         return true;
     default:
@@ -221,7 +215,7 @@ static double length_of_period(const struct scenario *scenario, uint32_t period)
 
 struct last_line last_line_of(const struct findings *findings, const struct scenario *scenario) {
     const struct run_finding *worst = findings_find_worst(findings);
-    const struct run_finding *undecided = findings_find(findings, FINDING_UNDECIDED);
+    const struct run_finding *undecided = findings_find_doubt(findings);
     struct last_line line = {.warnings = findings_count_warnings(findings)};
     if (worst != NULL) {
         *(worst->level == FINDING_FAILURE ? &line.failure : &line.worst) =

@@ -455,7 +455,6 @@ static const struct option_row rows[] = {
     {ROW_SEED},
     {ROW_SET_FOR("change a value of the scenario, and show what that changes")},
     {ROW_DESIGN},
-    {ROW_STRICT},
     {ROW_METRIC, .help = "also print this metric, such as read.latency.p999 or store/1/network.bytes"},
     {.name = "--verbose",
      .help = "also print all checks, the reasons for the PACELC label, more metrics, the defaults and the speed"},
@@ -464,7 +463,7 @@ static const struct option_row rows[] = {
      .type = OPTION_TEXT,
      .value = "WHICH",
      .repeats = true,
-     .allows = "--seed --set --design --strict --verbose --tie-salt --checker-steps --program",
+     .allows = "--seed --set --design --verbose --tie-salt --checker-steps --program",
      .help = "print each step instead of the report: " TRANSCRIPT_FORMS
              ". Those of one kind add up, and different kinds narrow it"},
     {ROW_OUT_FOLDER, .heading = "Files",
@@ -543,6 +542,7 @@ const struct command command_run = {
                             "  spacelike run scenarios/raft/leader-partition.json\n"
                             "  spacelike run scenarios/raft/leader-partition.json --seed 7 \\\n"
                             "      --set systems.store.nodes=3\n"},
+    .idle_flags = "--strict",
     .run = run_run,
     .takes_plugins = true,
     .takes_scripts = true,

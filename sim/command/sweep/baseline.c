@@ -39,29 +39,23 @@ struct arguments {
     struct baseline_listener *listener; /* NULL: the results are printed */
     struct sweep_plan *plan;
     struct baseline *kept;     /* the saved baseline; NULL while a new one is being saved */
-    char *kept_revision;       /* its revision, as a setting */
     struct option_list sets;   /* of the user */
-    const char **kept_sets;    /* these, and then `kept_revision` */
     struct text failures;      /* what became worse, for the end of the report */
     struct text out;           /* the new baseline, or the findings as JSON */
     struct json_writer writer; /* writes into `out` */
     char **paths;
     int path_count;
-    bool is_blind;                  /* it has too few seeds for some scenario */
-    struct corrections_since since; /* of the scenario that is being compared */
-    uint32_t corrected;             /* number of scenarios with figures that a correction excuses */
-    uint32_t undone;                /* number of scenarios that were run with earlier defaults */
-    uint32_t unknown;               /* number of scenarios that the baseline lacks */
-    uint32_t other_versions;        /* number of scenarios whose "version" has changed */
-    uint32_t without_regions;       /* number of scenarios whose figures by region it lacks */
-    uint32_t without_losses;        /* number of scenarios whose covered losses it lacks */
-    uint32_t without_stops;         /* number of scenarios whose stops it lacks */
-    uint32_t without_scope;         /* number of scenarios whose guarantees it lacks */
-    uint32_t without_survival;      /* number of scenarios for which it lacks what they survive */
-    uint32_t narrowed;              /* number of scenarios that have dropped a fault, a region or an expectation */
-    uint32_t gone;                  /* number of scenarios and designs whose absence fails the check */
-    uint32_t undecided;             /* number of figures */
-    const char **compared;          /* the names under which it has the scenarios that were compared */
+    bool is_blind;             /* it has too few seeds for some scenario */
+    uint32_t unknown;          /* number of scenarios that the baseline lacks */
+    uint32_t without_regions;  /* number of scenarios whose figures by region it lacks */
+    uint32_t without_losses;   /* number of scenarios whose covered losses it lacks */
+    uint32_t without_stops;    /* number of scenarios whose stops it lacks */
+    uint32_t without_scope;    /* number of scenarios whose guarantees it lacks */
+    uint32_t without_survival; /* number of scenarios for which it lacks what they survive */
+    uint32_t narrowed;         /* number of scenarios that have dropped a fault, a region or an expectation */
+    uint32_t gone;             /* number of scenarios and designs whose absence fails the check */
+    uint32_t undecided;        /* number of figures */
+    const char **compared;     /* the names under which it has the scenarios that were compared */
     uint32_t compared_count;
     uint32_t scenarios; /* number of scenarios done so far */
     struct summary_rows worse, better, others;
@@ -74,20 +68,20 @@ static bool is_compared(const struct baseline_result *result) {
     return result->compared > 0 && !result->is_blind;
 }
 
+static bool is_worse(const struct baseline_outcome *outcome) {
+    for (uint32_t i = 0; i < outcome->result.finding_count; i++) {
+        if (baseline_fails(&outcome->result.findings[i])) {
+            return true;
+        }
+    }
+    return outcome->scope.lost_count > 0 || outcome->scope.survives_less.text[0] != '\0' || outcome->labels.count > 0;
+}
+
+/* Under other rules, nothing tells whether the user's change or Spacelike's has made a figure worse. */
 static enum exit_status status_of(const struct baseline_outcome *outcome) {
     const struct baseline_result *result = &outcome->result;
-    if (outcome->scope.lost_count > 0 || outcome->scope.survives_less.text[0] != '\0') {
-        return EXIT_BROKE;
-    }
-    for (uint32_t i = 0; i < result->finding_count; i++) {
-        if (baseline_fails(result, &result->findings[i])) {
-            return EXIT_BROKE;
-        }
-    }
-    for (uint32_t i = 0; i < outcome->labels.count; i++) {
-        if (baseline_label_fails(result, &outcome->labels.items[i])) {
-            return EXIT_BROKE;
-        }
+    if (is_worse(outcome)) {
+        return result->has_other_rules ? EXIT_INCONCLUSIVE : EXIT_BROKE;
     }
     const bool tests_less =
         (outcome->scope.is_stored && outcome->scope.dropped_count > 0) || outcome->scope.weakened_count > 0;
@@ -104,18 +98,8 @@ static void put_changes(struct json_writer *json, const struct baseline_result *
             json_put_string(json, "window", it->window);
             json_put_number(json, "was", it->was);
             json_put_number(json, "is", it->is);
-            json_put_bool(json, "corrected", baseline_is_excused(result, it));
+            json_put_bool(json, "corrected", false);
             json_end(json);
-        }
-    }
-    json_end(json);
-}
-
-static void put_corrections(struct json_writer *json, struct corrections_since since) {
-    json_begin_array(json, "corrections");
-    for (uint32_t i = 0; i < correction_count; i++) {
-        if (corrections_have(&since.defaults, i) || corrections_have(&since.mechanisms, i)) {
-            json_put_string(json, NULL, corrections[i].name);
         }
     }
     json_end(json);
@@ -164,9 +148,11 @@ static void add_json(struct json_writer *json, const struct baseline_outcome *ou
     json_put_bool(json, "known", result->is_known);
     json_put_string(json, "kept_as", result->kept_as);
     json_put_bool(json, "changed", result->is_changed);
-    json_put_bool(json, "corrected", result->corrected.count > 0);
-    put_corrections(json, outcome->since);
-    json_put_bool(json, "version_changed", result->version != result->kept_version);
+    json_put_bool(json, "corrected", false); /* scripts read this member and the next two */
+    json_begin_array(json, "corrections");
+    json_end(json);
+    json_put_bool(json, "version_changed", false);
+    json_put_bool(json, "other_rules", result->has_other_rules);
     json_put_bool(json, "exact", result->is_exact);
     json_put_count(json, "compared", result->compared);
     json_put_count(json, "crashed", crashed);
@@ -179,7 +165,7 @@ static void add_json(struct json_writer *json, const struct baseline_outcome *ou
         json_put_string(json, "system", labels->items[i].system);
         json_put_string(json, "was", labels->items[i].was);
         json_put_string(json, "is", labels->items[i].is);
-        json_put_bool(json, "corrected", labels->items[i].is_corrected);
+        json_put_bool(json, "corrected", false);
         json_end(json);
     }
     json_end(json);
@@ -196,8 +182,9 @@ static void print_outcome(const struct baseline_outcome *outcome, const struct f
     baseline_add_changes(outcome, false, "  ", &lines);
     fputs(lines.bytes, stdout);
     report_finding_lines(findings, 2, stdout);
-    if (status_of(outcome) == EXIT_BROKE) {
-        text_add(failures, "\n%s fails the check:\n", outcome->name);
+    if (is_worse(outcome)) {
+        text_add(failures, "\n%s %s:\n", outcome->name,
+                 status_of(outcome) == EXIT_BROKE ? "fails the check" : "is inconclusive");
         baseline_add_changes(outcome, true, "  ", failures);
     }
     text_free(&lines);
@@ -211,7 +198,6 @@ static void tell_listener(const struct arguments *arguments, const struct baseli
     if (status != EXIT_BROKE) {
         baseline_add_heading(outcome, &lines);
     } else {
-        baseline_add_corrections(outcome, &lines);
         baseline_add_dropped(outcome, &lines);
     }
     if (status != EXIT_HELD) {
@@ -223,8 +209,6 @@ static void tell_listener(const struct arguments *arguments, const struct baseli
     } else if (outcome->result.finding_count + outcome->labels.count > 0 || outcome->result.is_changed) {
         baseline_add_heading(outcome, &listener->notes);
         baseline_add_doublings(outcome, &listener->notes);
-    } else {
-        baseline_add_corrections(outcome, &listener->notes);
     }
     baseline_add_changes(outcome, false, "", &lines);
     listener->compared += outcome->result.is_known;
@@ -272,16 +256,13 @@ static void add_rows(struct arguments *arguments, const struct baseline_outcome 
     add_scope_rows(arguments, outcome);
     for (uint32_t i = 0; i < outcome->labels.count; i++) {
         const struct baseline_label *it = &outcome->labels.items[i];
-        add_row(baseline_label_fails(result, it) ? &arguments->worse : &arguments->others,
-                (const char *[]){it->is_corrected ? "corrected" : "changed", path, "PACELC label", "",
-                                 baseline_label_words(it->was).text, baseline_label_words(it->is).text});
+        add_row(&arguments->worse,
+                (const char *[]){"changed", path, "PACELC label", "", baseline_label_words(it->was).text,
+                                 baseline_label_words(it->is).text});
     }
     if (!is_compared(result)) {
         add_row(&arguments->others, (const char *[]){"not compared, which fails the job", path, "", "", "", ""});
-    } else if (result->corrected.count + outcome->since.defaults.count > 0) {
-        add_row(&arguments->others,
-                (const char *[]){"Spacelike was corrected: save the baseline again", path, "", "", "", ""});
-    } else if (result->is_changed) {
+    } else if (result->is_changed && result->knows_changes) {
         add_row(&arguments->others, (const char *[]){"scenario changed", path, "", "", "", ""});
     }
     for (uint32_t i = 0; i < result->finding_count; i++) {
@@ -292,8 +273,8 @@ static void add_rows(struct arguments *arguments, const struct baseline_outcome 
         }
         struct summary_rows *harmless = it->change == BASELINE_BETTER ? &arguments->better : &arguments->others;
         const struct baseline_words words = baseline_words_of(outcome->scenario, it);
-        add_row(baseline_fails(result, it) ? &arguments->worse : harmless,
-                (const char *[]){baseline_finding_word(result, it), path, words.figure.text, words.when.text,
+        add_row(baseline_fails(it) ? &arguments->worse : harmless,
+                (const char *[]){baseline_change_word(it->change), path, words.figure.text, words.when.text,
                                  words.was.text, words.is.text});
     }
 }
@@ -432,22 +413,9 @@ static void add_cures(struct arguments *arguments, struct text *out) {
     if (arguments->without_stops > 0) {
         text_add(out, "The baseline has no stops and no warnings, so a failover can become slower unnoticed.\n");
     }
-    if (arguments->other_versions > 0) {
+    if (baseline_has_other_rules(arguments->kept)) {
         text_add(out,
-                 "The baseline has another version of %" PRIu32 " scenario%s, whose defaults give other figures.\n",
-                 arguments->other_versions, arguments->other_versions == 1 ? "" : "s");
-    }
-    if (arguments->corrected > 0) {
-        text_add(out,
-                 "In %" PRIu32 " scenario%s, the baseline does not guard the figures that corrections may have "
-                 "changed.\n",
-                 arguments->corrected, arguments->corrected == 1 ? "" : "s");
-    }
-    if (arguments->undone > 0) {
-        text_add(out,
-                 "In %" PRIu32
-                 " scenario%s, the baseline guards the figures of earlier defaults, not those of today's.\n",
-                 arguments->undone, arguments->undone == 1 ? "" : "s");
+                 "Another release, with other rules, has saved the baseline. So a worse figure is inconclusive.\n");
     }
     if (out->length > 0 || arguments->worse.count > 0) {
         const char *reason = arguments->narrowed + arguments->gone > 0 ? "If you accept that" : "To mend that";
@@ -466,10 +434,7 @@ static void note_compared(struct arguments *arguments, const struct baseline_out
     arguments->without_survival += result->is_changed && outcome->scope.is_stored &&
                                    outcome->scope.survived.text[0] == '\0' && outcome->scenario->workload_count > 0;
     arguments->is_blind |= result->is_blind;
-    arguments->corrected += result->corrected.count > 0;
-    arguments->undone += result->is_known && outcome->since.defaults.count > 0;
     arguments->without_stops += result->lacks_stops;
-    arguments->other_versions += result->version != result->kept_version;
     arguments->without_regions += result->lacks_regions;
     arguments->without_losses += result->lacks_losses;
     if (result->is_known) {
@@ -482,19 +447,11 @@ static void note_compared(struct arguments *arguments, const struct baseline_out
 
 static bool has_worse_metric(const struct baseline_result *result) {
     for (uint32_t i = 0; i < result->finding_count; i++) {
-        if (result->findings[i].change == BASELINE_WORSE && baseline_fails(result, &result->findings[i])) {
+        if (result->findings[i].change == BASELINE_WORSE) {
             return true;
         }
     }
     return false;
-}
-
-static bool compare_figures(const struct arguments *arguments, struct store *store, struct baseline_outcome *outcome,
-                            struct text *error) {
-    const bool is_good =
-        baseline_compare(arguments->kept, store, &outcome->scope, arguments->band, &outcome->result, error);
-    baseline_excuse(&outcome->result, &arguments->since.mechanisms);
-    return is_good;
 }
 
 /* Adds seeds for as long as a figure needs them, unless another one has already failed the check. */
@@ -506,12 +463,13 @@ static bool compare_enough(const struct arguments *arguments, struct sweeping *s
         return false;
     }
     outcome->scope = baseline_compare_scope(arguments->kept, sweeping->store, sweeping->scenario);
-    bool is_good = compare_figures(arguments, sweeping->store, outcome, error) &&
-                   baseline_compare_labels(arguments->kept, sweeping->store, &outcome->labels, error);
+    bool is_good =
+        baseline_compare(arguments->kept, sweeping->store, &outcome->scope, arguments->band, result, error) &&
+        baseline_compare_labels(arguments->kept, sweeping->store, &outcome->labels, error);
     while (is_good && result->wanted > 0 && !result->is_blind && sweeping->result.crashed == 0 &&
            !has_worse_metric(result) && sweeping_extend(sweeping, result->wanted)) {
         baseline_free_result(result);
-        is_good = compare_figures(arguments, sweeping->store, outcome, error);
+        is_good = baseline_compare(arguments->kept, sweeping->store, &outcome->scope, arguments->band, result, error);
     }
     return is_good;
 }
@@ -519,7 +477,7 @@ static bool compare_enough(const struct arguments *arguments, struct sweeping *s
 static enum exit_status compare_one(struct arguments *arguments, struct sweeping *sweeping, struct text *error) {
     const double start_s = wall_seconds() - sweeping->wall_s;
     char *path = baseline_name(sweeping->store);
-    struct baseline_outcome outcome = {.name = path, .scenario = sweeping->scenario, .since = arguments->since};
+    struct baseline_outcome outcome = {.name = path, .scenario = sweeping->scenario};
     enum exit_status status = EXIT_INPUT;
     struct point_summary *summaries = NULL;
     uint64_t points = 0;
@@ -620,23 +578,6 @@ static enum exit_status save_or_compare(struct arguments *arguments, struct swee
     return status;
 }
 
-/* A scenario is run with the defaults that its baseline had. So a corrected default excuses no figure. */
-static enum exit_status undo_defaults(struct arguments *arguments, struct sweeping *sweeping) {
-    arguments->since = corrections_since(sweeping->scenario, baseline_revision(arguments->kept));
-    if (arguments->since.defaults.count == 0) {
-        return EXIT_HELD;
-    }
-    struct text errors = {0};
-    assert(sweeping->options.set_count == arguments->sets.count);
-    sweeping->options.sets = arguments->kept_sets;
-    sweeping->options.set_count++;
-    scenario_free(sweeping->scenario);
-    sweeping->scenario = sweep_read(&sweeping->options, 0, &errors);
-    fputs(errors.length > 0 ? errors.bytes : "", stderr);
-    text_free(&errors);
-    return sweeping->scenario != NULL ? EXIT_HELD : EXIT_INPUT;
-}
-
 static enum exit_status take_scenario(struct arguments *arguments, const struct sweep_plan *plan, const char *path);
 
 static enum exit_status take_designs(struct arguments *arguments, const struct scenario *scenario) {
@@ -659,8 +600,7 @@ static enum exit_status take_scenario(struct arguments *arguments, const struct 
         status = take_designs(arguments, sweeping.scenario);
     } else if (is_read) {
         sweeping.shows_part = sweeping.takes_more = true;
-        status = arguments->kept != NULL ? undo_defaults(arguments, &sweeping) : status;
-        status = status == EXIT_HELD ? sweeping_run(&sweeping, SWEEP_UNKEPT) : status;
+        status = sweeping_run(&sweeping, SWEEP_UNKEPT);
         status = status == EXIT_HELD ? save_or_compare(arguments, &sweeping) : status;
         arguments->stopped = sweeping.stopped;
     }
@@ -775,18 +715,6 @@ static void tell_unreadable(struct arguments *arguments, struct text *error) {
     github_add_code(&arguments->listener->summary, error->bytes);
 }
 
-static void take_sets(struct arguments *arguments) {
-    const struct option_list sets = arguments->sets;
-    arguments->kept_revision = memory_format(REVISION_SETTING "%u", baseline_revision(arguments->kept));
-    arguments->kept_sets = (const char **)memory_new(sets.count + 1, sizeof *arguments->kept_sets);
-    for (uint32_t i = 0; i < sets.count; i++) {
-        arguments->kept_sets[i] = sets.items[i];
-    }
-    arguments->kept_sets[sets.count] = arguments->kept_revision;
-    arguments->plan->options.sets = sets.items;
-    arguments->plan->options.set_count = sets.count;
-}
-
 static enum exit_status save_or_check(struct arguments *arguments, bool is_check, char **paths, int count) {
     struct text error = {0};
     struct path_list list = {0};
@@ -802,7 +730,8 @@ static enum exit_status save_or_check(struct arguments *arguments, bool is_check
             status = EXIT_INPUT;
         } else {
             baseline_seeds(arguments->kept, &options->seed_first, &options->seed_last);
-            take_sets(arguments);
+            options->sets = arguments->sets.items;
+            options->set_count = arguments->sets.count;
         }
     }
     status = status == EXIT_HELD ? paths_find(arguments->command, &list, paths, count) : status;
@@ -815,8 +744,6 @@ static enum exit_status save_or_check(struct arguments *arguments, bool is_check
     status = status == EXIT_HELD ? take_all(arguments, &list) : status;
     baseline_free(arguments->kept);
     paths_free(&list);
-    free(arguments->kept_revision);
-    free((void *)arguments->kept_sets);
     text_free(&arguments->failures);
     free(arguments->compared);
     text_free(&arguments->out);

@@ -24,31 +24,17 @@ const char *baseline_change_word(enum baseline_change change) {
     return words[change];
 }
 
-static bool baseline_is_worse(enum baseline_change change) {
-    return change == BASELINE_WORSE || change == BASELINE_DIFFERS || change == BASELINE_GONE ||
-           change == BASELINE_WARNED;
+bool baseline_fails(const struct baseline_finding *finding) {
+    return finding->change == BASELINE_WORSE || finding->change == BASELINE_DIFFERS ||
+           finding->change == BASELINE_GONE || finding->change == BASELINE_WARNED;
 }
 
-const char *baseline_finding_word(const struct baseline_result *result, const struct baseline_finding *finding) {
-    const bool is_corrected = baseline_is_worse(finding->change) && baseline_is_excused(result, finding);
-    return is_corrected ? "corrected" : baseline_change_word(finding->change);
-}
-
-static uint32_t count_worse(const struct baseline_result *result, bool are_excused) {
+static uint32_t count_worse(const struct baseline_result *result) {
     uint32_t worse = 0;
     for (uint32_t i = 0; i < result->finding_count; i++) {
-        const struct baseline_finding *it = &result->findings[i];
-        worse += baseline_is_worse(it->change) && baseline_is_excused(result, it) == are_excused;
+        worse += baseline_fails(&result->findings[i]);
     }
     return worse;
-}
-
-bool baseline_fails(const struct baseline_result *result, const struct baseline_finding *finding) {
-    return baseline_is_worse(finding->change) && !baseline_is_excused(result, finding);
-}
-
-bool baseline_label_fails(const struct baseline_result *result, const struct baseline_label *label) {
-    return !label->is_corrected && !baseline_excuses_labels(result);
 }
 
 static uint32_t count_of(const struct baseline_result *result, enum baseline_change change) {
@@ -225,7 +211,7 @@ static void add_change(const struct baseline_outcome *outcome, const struct base
         return;
     }
     const struct baseline_words words = baseline_words_of(outcome->scenario, finding);
-    text_add(out, "%s: %s", baseline_finding_word(&outcome->result, finding), words.figure.text);
+    text_add(out, "%s: %s", baseline_change_word(finding->change), words.figure.text);
     if (finding->change != BASELINE_WARNED) {
         text_add(out, " %s", words.when.text);
     }
@@ -274,7 +260,7 @@ static double weight_of(const struct baseline_finding *finding) {
 static const struct baseline_finding *find_worst(const struct baseline_result *result) {
     const struct baseline_finding *worst = NULL;
     for (const struct baseline_finding *it = result->findings; it < result->findings + result->finding_count; it++) {
-        if (baseline_fails(result, it) && (worst == NULL || weight_of(it) > weight_of(worst))) {
+        if (baseline_fails(it) && (worst == NULL || weight_of(it) > weight_of(worst))) {
             worst = it;
         }
     }
@@ -294,10 +280,8 @@ struct phrase baseline_brief(const struct baseline_outcome *outcome) {
     if (worst != NULL) {
         return baseline_words_of(outcome->scenario, worst).figure;
     }
-    for (uint32_t i = 0; i < outcome->labels.count; i++) {
-        if (baseline_label_fails(&outcome->result, &outcome->labels.items[i])) {
-            return phrase_of("the PACELC label");
-        }
+    if (outcome->labels.count > 0) {
+        return phrase_of("the PACELC label");
     }
     if (scope->weakened_count > 0) {
         return phrase_of("the expectation \"%s\" is gone or weaker", scope->weakened[0]);
@@ -323,33 +307,16 @@ void baseline_add_changes(const struct baseline_outcome *outcome, bool are_failu
     for (int rank = 0; rank < RANKS && !result->is_blind; rank++) {
         for (uint32_t i = 0; i < result->finding_count; i++) {
             const struct baseline_finding *it = &result->findings[i];
-            if (baseline_fails(result, it) == are_failures && rank_of(it) == rank && baseline_is_listed(outcome, it)) {
+            if (baseline_fails(it) == are_failures && rank_of(it) == rank && baseline_is_listed(outcome, it)) {
                 text_add(out, "%s", indent);
                 add_change(outcome, it, out);
             }
         }
     }
-    for (uint32_t i = 0; i < outcome->labels.count; i++) {
+    for (uint32_t i = 0; i < outcome->labels.count && are_failures; i++) {
         const struct baseline_label *it = &outcome->labels.items[i];
-        if (baseline_label_fails(result, it) == are_failures) {
-            text_add(out, "%s%s: PACELC label of %s: %s, was %s\n", indent, it->is_corrected ? "corrected" : "changed",
-                     it->system, baseline_label_words(it->is).text, baseline_label_words(it->was).text);
-        }
-    }
-}
-
-void baseline_add_corrections(const struct baseline_outcome *outcome, struct text *out) {
-    const struct baseline_result *result = &outcome->result;
-    if (outcome->since.defaults.count > 0) {
-        text_add(out, "%s: run with the defaults of the baseline, from before ", outcome->name);
-        corrections_add_names(&outcome->since.defaults, out);
-        text_add(out, "\n");
-    }
-    const struct correction_set *mechanisms = result->is_changed ? &outcome->since.mechanisms : &result->corrected;
-    if (mechanisms->count > 0) {
-        text_add(out, "%s: since the baseline was saved, ", outcome->name);
-        corrections_add_names(mechanisms, out);
-        text_add(out, " may have changed its figures%s\n", result->corrected.count == 0 ? " too" : "");
+        text_add(out, "%schanged: PACELC label of %s: %s, was %s\n", indent, it->system,
+                 baseline_label_words(it->is).text, baseline_label_words(it->was).text);
     }
 }
 
@@ -376,16 +343,9 @@ void baseline_add_heading(const struct baseline_outcome *outcome, struct text *o
         return;
     }
     baseline_add_dropped(outcome, out);
-    if (result->version != result->kept_version) {
-        text_add(out, "%s: the scenario has \"version\": %u, and had %u when the baseline was saved\n", name,
-                 result->version, result->kept_version);
-    } else if (result->is_changed) {
-        text_add(out, "%s: %s since the baseline was saved\n", name,
-                 result->corrected.count > 0
-                     ? "the defaults of designs have been corrected, or the scenario has changed,"
-                     : "the scenario has changed");
+    if (result->is_changed && result->knows_changes) {
+        text_add(out, "%s: the scenario has changed since the baseline was saved\n", name);
     }
-    baseline_add_corrections(outcome, out);
     if (result->is_blind) {
         text_add(out, "%s: not compared, because the baseline has too few seeds to tell a change from luck\n", name);
         return;
@@ -408,11 +368,8 @@ void baseline_add_heading(const struct baseline_outcome *outcome, struct text *o
     } else if (result->finding_count + outcome->scope.dropped_count == 0 && !survives_less) {
         text_add(out, " within the bands");
     }
-    text_add(out, ", %" PRIu32 " worse, %" PRIu32 " better", count_worse(result, false) + survives_less,
+    text_add(out, ", %" PRIu32 " worse, %" PRIu32 " better", count_worse(result) + survives_less,
              count_of(result, BASELINE_BETTER));
-    if (count_worse(result, true) > 0) {
-        text_add(out, ", %" PRIu32 " corrected", count_worse(result, true));
-    }
     if (undecided > 0) {
         text_add(out, ", %" PRIu32 " moved but undecided", undecided);
     }

@@ -3,13 +3,11 @@
 #define SIM_COMMAND_SWEEP_BASELINE_WORDS_H
 
 #include "sim/run/words/phrase.h"
-#include "sim/scenario/corrections.h"
 #include "sim/study/baseline/baseline.h"
 
 struct baseline_outcome {
     const char *name; /* of the scenario in the baseline */
     const struct scenario *scenario;
-    struct corrections_since since; /* the baseline was saved; it was run without those of defaults */
     struct baseline_result result;
     struct baseline_labels labels;
     struct baseline_scope scope;
@@ -17,10 +15,7 @@ struct baseline_outcome {
 };
 
 const char *baseline_change_word(enum baseline_change change);
-/* The same, but "corrected" for a worse figure that a correction excuses. */
-const char *baseline_finding_word(const struct baseline_result *result, const struct baseline_finding *finding);
-bool baseline_fails(const struct baseline_result *result, const struct baseline_finding *finding);
-bool baseline_label_fails(const struct baseline_result *result, const struct baseline_label *label);
+bool baseline_fails(const struct baseline_finding *finding);
 
 /* "the stop of writes in Oregon", "while Virginia is cut off", "1.58 s", "2.85 s" */
 struct baseline_words {
@@ -39,8 +34,7 @@ struct phrase baseline_brief(const struct baseline_outcome *outcome);
 
 /* These append lines. The first says how the scenario was compared, and counts the changes. */
 void baseline_add_heading(const struct baseline_outcome *outcome, struct text *out);
-void baseline_add_corrections(const struct baseline_outcome *outcome, struct text *out); /* a part of that heading */
-void baseline_add_dropped(const struct baseline_outcome *outcome, struct text *out);     /* likewise */
+void baseline_add_dropped(const struct baseline_outcome *outcome, struct text *out); /* a part of that heading */
 /* A line for each change that fails the check, or for each other one. */
 void baseline_add_changes(const struct baseline_outcome *outcome, bool are_failures, const char *indent,
                           struct text *out);

@@ -196,7 +196,6 @@ static const struct option_row rows[] = {
          "values for a path of the scenario; several options make a full grid. PATH=1ms..100ms:20:log is 20 values on "
          "a logarithmic scale, or without :log on a linear one; PATH=1..5 is whole numbers; none varies nothing"},
     ROWS_MANY_RUNS_FOR("change a value for all runs", "the first", "print the results of all points as JSON"),
-    {ROW_STRICT},
     {ROW_METRIC, .help = "print one line for this metric, with quantiles over the seeds"},
     {ROW_WINDOW},
     {ROW_FILE("--db", PATH_DATABASE),
@@ -236,6 +235,7 @@ const struct command command_sweep = {
     .operands = {ONE_SCENARIO},
     .options = rows,
     .short_help = {.options = "--seeds --vary --set --design --metric --jobs --db --csv --report --json"},
+    .idle_flags = "--strict",
     .run = run_sweep,
     .takes_plugins = true,
 };

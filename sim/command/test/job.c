@@ -45,7 +45,7 @@ static const char *named_models(const struct invocation *line) {
 }
 
 enum exit_status job_check_options(const struct invocation *line) {
-    static const char *const of_hunts[] = {"--models", "--hunt-seeds", "--hunt-strict", "--out"};
+    static const char *const of_hunts[] = {"--models", "--hunt-seeds", "--out"};
     for (size_t i = 0; i < sizeof of_hunts / sizeof of_hunts[0]; i++) {
         if (option_given(line, of_hunts[i]) && option_duration(line, "--hunt") == 0) {
             return usage_error(line->command, "%s is for hunts, but --hunt gives no time for them", of_hunts[i]);
@@ -142,7 +142,7 @@ static void compare(struct test *test, const struct invocation *line, struct tex
                                          .file = option_text(line, "--baseline"),
                                          .paths = line->operands,
                                          .path_count = line->operand_count,
-                                         .sets = test_own_sets(test->sets),
+                                         .sets = test->sets,
                                          .jobs = options_jobs(line),
                                          .with_large = test->with_large};
     struct comparing comparing = {.test = test, .file = order.file};
@@ -281,18 +281,16 @@ static uint64_t hunt_one(struct test *test, const struct invocation *line, struc
     const char *folder = option_text(line, "--out");
     char *out = folder != NULL ? memory_format("%s/%s", folder, prey->name) : NULL;
     char *report = folder != NULL ? memory_format("%s/hunt-%s.html", folder, prey->name) : NULL;
-    const bool is_strict = test->is_strict || option_given(line, "--hunt-strict");
     struct hunt_order order = {.operand = prey->operand,
                                .design = prey->design,
                                .seeds = option_seeds(line, "--hunt-seeds"),
                                .seconds = seconds,
                                .jobs = options_jobs(line),
-                               .is_strict = is_strict && !prey->is_model, /* a model has only its claims */
                                .out = out,
                                .report = report,
                                .is_stdout_taken = test->is_json};
     if (!prey->is_model) {
-        order.sets = test_own_sets(test->sets);
+        order.sets = test->sets;
         order.known = prey->pool->findings;
     }
     struct hunt_outcome outcome = {0};

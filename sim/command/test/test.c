@@ -35,11 +35,8 @@ enum { MOST_SEEDS = 1000000 };
 static struct test_point *add_point(struct test *test, const char *path) {
     test->points = memory_grow(test->points, test->point_count, sizeof *test->points);
     struct test_point *point = &test->points[test->point_count++];
-    *point = (struct test_point){.path = path,
-                                 .about = test->about_count - 1,
-                                 .sets = test->sets,
-                                 .expectation = UINT32_MAX,
-                                 .is_strict = test->is_strict};
+    *point = (struct test_point){
+        .path = path, .about = test->about_count - 1, .sets = test->sets, .expectation = UINT32_MAX};
     return point;
 }
 
@@ -149,15 +146,12 @@ static void add_points(struct test *test, const char *path, bool has_seeds, uint
 
 static void add_replay(const struct test_point *point, const struct scenario *scenario,
                        const struct run_options *options, struct text *out) {
-    const struct option_list sets = test_own_sets(point->sets);
     text_add(out, "replay: ");
-    single_replay(scenario, sets.items, sets.count, options, out);
+    single_replay(scenario, point->sets.items, point->sets.count, options, out);
     if (scenario->designs.count > 0) {
         summary_add_option(out, "--design", scenario->designs.names[scenario->designs.chosen]);
     }
-    const bool has_option =
-        scenario->version.is_strict && !scenario_version_numbered(scenario->version.number)->is_strict;
-    text_add(out, "%s\n", has_option ? " --strict" : "");
+    text_add(out, "\n");
 }
 
 /* Then the lines of that check say all. */
@@ -332,7 +326,7 @@ static enum exit_status run_share_point(const struct test_point *point, struct t
         add_share_failure(&expectation, kept, runs, out);
         text_add(out, "replay: ");
         command_add(out, "test", point->path);
-        single_add_sets(test_own_sets(point->sets), out);
+        single_add_sets(point->sets, out);
         if (!has_own) {
             text_add(out, " --seeds %llu-%llu", (unsigned long long)point->first, (unsigned long long)point->last);
         }
@@ -592,7 +586,6 @@ static enum exit_status run_test(const struct invocation *line) {
                         .has_player = option_given(line, "--player"),
                         .sets = option_list(line, "--set"),
                         .seed_count = option_number(line, "--seed-count"),
-                        .is_strict = option_given(line, "--strict"),
                         .with_large = option_given(line, "--large"),
                         .with_hashes = option_given(line, "--hashes"),
                         .with_all_designs = option_given(line, "--all-designs")};
@@ -633,7 +626,6 @@ static const struct option_row rows[] = {
      .help = "run each scenario with N seeds, from its own seed on"},
     {ROW_FILE("--from", PATH_INPUT), .help = "start with this scenario"},
     {ROW_SET_FOR("change a value of each scenario, in all steps"), .excludes = "--list --list-designs"},
-    {ROW_STRICT},
     {ROW_ANY_JOBS},
     {.name = "--list",
      .excludes = "--junit --report --hashes --json",
@@ -663,7 +655,6 @@ static const struct option_row rows[] = {
      .usual = "1-1000000",
      .needs = "--hunt",
      .help = "the seeds of each hunt"},
-    {.name = "--hunt-strict", .needs = "--hunt", .excludes = "--strict", .help = "like --strict, but only for hunts"},
     {.name = "--models",
      .type = OPTION_TEXT,
      .value = "NAMES",
@@ -699,10 +690,11 @@ const struct command command_test = {
              "  spacelike test scenarios/ --baseline scenarios.baseline --hunt 5min\n",
     .operands = {.least = 1, .most = INT_MAX, .missing = "a scenario or a folder with scenarios"},
     .options = rows,
-    .short_help = {.options = "--seeds --set --strict --jobs --list --junit --report --json --baseline --hunt",
+    .short_help = {.options = "--seeds --set --jobs --list --junit --report --json --baseline --hunt",
                    .about = "Runs every scenario under the paths. It checks the scenario's expectations and\n"
                             "the guarantees of its models. A terminal gets a summary, and a pipe or a file\n"
                             "gets TAP. The exit status is 0 if everything held, and 3 if nothing ran.\n"},
+    .idle_flags = "--strict --hunt-strict",
     .run = run_test,
     .takes_plugins = true,
     .takes_scripts = true,

@@ -16,11 +16,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-struct option_list test_own_sets(struct option_list sets) {
-    sets.count -= sets.count > 0 && text_is_same(sets.items[sets.count - 1], STRICT_SETTING);
-    return sets;
-}
-
 bool test_was_stopped(const struct test_point *point) {
     return point->skipped != NULL && text_is_same(point->skipped, TEST_STOPPED);
 }

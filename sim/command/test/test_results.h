@@ -11,9 +11,9 @@
 /* One line of TAP: a scenario with a seed, an expectation over many seeds, or a design of a challenge. */
 struct test_point {
     const char *path;
-    size_t about;            /* index of its scenario */
-    struct option_list sets; /* of --set, and then that of --strict */
-    bool has_seed, is_strict;
+    size_t about; /* index of its scenario */
+    struct option_list sets;
+    bool has_seed;
     uint64_t seed;
     uint32_t expectation;                 /* index of an expectation over many seeds; UINT32_MAX: the scenario itself */
     uint64_t first, last;                 /* the seeds to run if the expectation names none */
@@ -48,7 +48,7 @@ struct test {
     struct text notes;  /* what these have to say besides failures */
     struct text totals; /* and their part of the last line */
     size_t printed;     /* number of points printed so far, in order */
-    bool is_strict, with_large;
+    bool with_large;
     bool with_all_designs;
     bool with_hashes;
     bool is_json; /* stdout gets JSON at the end, instead of TAP */
@@ -59,7 +59,6 @@ struct test {
     size_t failed;
 };
 
-struct option_list test_own_sets(struct option_list sets); /* without that of --strict */
 bool test_was_stopped(const struct test_point *point);
 
 /* The label of a test point: "", "seed 7", "expectation 2 over its seeds"; free() it. */

@@ -64,7 +64,7 @@ static void print_reasons(const struct test *test, const struct test_point *poin
 static void suggest_cures(const struct test_point *point, struct text *next) {
     const char *const run = "spacelike run";
     struct text errors = {0}, replay = {0};
-    if (next->length > 0 || point->findings == NULL || point->is_strict) {
+    if (next->length > 0 || point->findings == NULL) {
         return;
     }
     struct scenario *scenario = test_read_scenario(point, point->has_seed, point->seed, &errors);

@@ -113,9 +113,6 @@ static bool validate(const char *path, const struct scenario_options *reading, s
         describe(scenario);
         report_translations(scenario, "note: ", false, stdout);
     }
-    if (is_valid && json == NULL && scenario->designs.has_old_timeouts) {
-        printf("note: %s\n", finding_kinds[FINDING_NO_VERSION].sentence);
-    }
     if (is_valid) {
         report_vain_retries(scenario, json != NULL ? stderr : stdout);
     }

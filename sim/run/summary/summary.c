@@ -59,10 +59,6 @@ void summary_replay_of(const char *path, uint64_t seed, const char *const *sets,
             summary_add_option(out, "--design", designs_named_by(sets[i]));
             continue;
         }
-        if (text_is_same(sets[i], STRICT_SETTING)) {
-            text_add(out, " --strict");
-            continue;
-        }
         struct text set = {0};
         alias_replace_in_path(sets[i], &set);
         summary_add_option(out, "--set", set.bytes);

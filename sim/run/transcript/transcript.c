@@ -85,7 +85,7 @@ static struct phrase read_choice(struct transcript *transcript, const char *choi
     if (span.until < span.from) {
         return phrase_of("the span ends before it begins; expected " TRANSCRIPT_FORMS);
     }
-    if (span.from > scenario->duration + scenario->version.settle_limit) {
+    if (span.from > scenario->duration + scenario->defaults.settle_limit) {
         return phrase_of("the run ends at %s; expected " TRANSCRIPT_FORMS, phrase_clock(scenario->duration).text);
     }
     transcript->spans = memory_grow(transcript->spans, transcript->span_count, sizeof span);

@@ -554,7 +554,7 @@ static double find_hidden_failures(const struct run *run, const struct expectati
     return measures_value(run->measures, name, window, &served) && 1 - served > allowed ? 1 - served : 0;
 }
 
-bool run_misses_bound_by_failures(const struct run *run, const struct run_expectation *judged) {
+static bool misses_bound_by_failures(const struct run *run, const struct run_expectation *judged) {
     const struct expectation *goal = judged->expectation;
     if (goal->kind != EXPECT_METRIC || !goal->has_high || goal->has_low || strstr(goal->subject, "latency.") == NULL) {
         return false;
@@ -583,8 +583,7 @@ static void judge_metric(struct run *run, struct run_expectation *judged) {
         judged->verdict = VERDICT_INCONCLUSIVE;
         snprintf(judged->detail, sizeof judged->detail,
                  "it has no samples: no input reached a node with service times");
-    } else if (run->scenario->version.is_strict && (is_met || !judged->has_value) &&
-               run_misses_bound_by_failures(run, judged)) {
+    } else if ((is_met || !judged->has_value) && misses_bound_by_failures(run, judged)) {
         judged->has_value = false;
         judged->verdict = VERDICT_VIOLATED;
         snprintf(judged->detail, sizeof judged->detail, "a failed request counts as slower than that, and %.20s fail",

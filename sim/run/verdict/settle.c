@@ -37,7 +37,7 @@ static sim_time quiet_since(const struct run *run, sim_time limit) {
 
 void settle_run(struct run *run) {
     const struct scenario *scenario = run->scenario;
-    const sim_time limit = scenario->duration + scenario->version.settle_limit;
+    const sim_time limit = scenario->duration + scenario->defaults.settle_limit;
     if (limit == scenario->duration || world_now(run->world) != scenario->duration || !can_go_on(run) ||
         !has_final_state(scenario)) {
         return;

@@ -1,8 +1,8 @@
 /* Lets the data of a run settle, so that checks of convergence and lost writes see its final state.
  *
  * After the duration, no request and no fault begins. The run continues until clients and faults have been quiet for
- * QUIET_END and the replicas agree, but at most for its version's `settle_limit`. Metrics still end at the duration,
- * although requests that are open then get their outcomes. */
+ * QUIET_END and the replicas agree, but at most for the `settle_limit` of its defaults. Metrics still end at the
+ * duration, although requests that are open then get their outcomes. */
 #ifndef SIM_RUN_SETTLE_H
 #define SIM_RUN_SETTLE_H
 

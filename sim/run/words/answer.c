@@ -2,7 +2,7 @@
 
 #include "sim/measure/metric.h"
 #include "sim/scenario/figure.h"
-#include "sim/scenario/saved_failure.h"
+#include "sim/scenario/results.h"
 
 #include <math.h>
 #include <stdio.h>

@@ -1,8 +1,6 @@
 /* Which node the clients ask, how long they wait, and what they do after a failure. */
 #include "sim/scenario/defaults/plan.h"
 
-#include "sim/scenario/corrections.h"
-
 #include <string.h>
 
 #define LEAST_DEADLINE SIM_SECOND
@@ -25,7 +23,7 @@ static bool asks_nearest(const struct fair_facts *facts, const cJSON *workload) 
 static bool uses_all_replicas(const struct fair_facts *facts, bool has_regions) {
     const struct product_driver *driver = facts->product != NULL ? facts->product->driver : NULL;
     const bool has_own_route = driver != NULL && driver->route != NULL;
-    const bool spreads_reads = facts->version->suits_load && correction_applies(facts->root, "replica-reads");
+    const bool spreads_reads = facts->defaults->suits_load;
     return traits_have(&facts->traits, TRAIT_READS_NEARBY) && (has_regions || (spreads_reads && !has_own_route));
 }
 
@@ -46,7 +44,7 @@ static bool follows_replies(const struct fair_facts *facts, const cJSON *workloa
  * that gave up sooner would send them again through another one. */
 static bool read_delivery_timeout(const struct fair_facts *facts, sim_time *timeout) {
     const struct parameter *parameter = traits_parameter(facts->traits.model, "delivery_timeout");
-    if (parameter == NULL || facts->traits.model->acts_at_client == NULL || facts->has_first_plan) {
+    if (parameter == NULL || facts->traits.model->acts_at_client == NULL) {
         return false;
     }
     cJSON *preset = cJSON_Parse(parameter->preset);
@@ -56,17 +54,16 @@ static bool read_delivery_timeout(const struct fair_facts *facts, sim_time *time
     return true;
 }
 
-/* A version without `avoid_down` keeps the model's route, because its clients could not leave a node that is down.
+/* Without `avoid_down`, the model's route stays, because clients could not leave a node that is down.
  * Depends on: the route, and the product. */
 static void decide_avoiding(const struct fair_facts *facts, const cJSON *workload, cJSON *added, struct text *own) {
     const struct product_driver *driver = facts->product != NULL ? facts->product->driver : NULL;
     const bool has_regions = cJSON_IsObject(json_get(workload, "clients"));
-    const sim_time avoid_down = facts->version->avoid_down;
+    const sim_time avoid_down = facts->defaults->avoid_down;
     if (avoid_down == 0) {
         return;
     }
-    if (driver != NULL && driver->route != NULL && !has_regions && json_get(workload, "route") == NULL &&
-        correction_applies(facts->root, "product-drivers")) {
+    if (driver != NULL && driver->route != NULL && !has_regions && json_get(workload, "route") == NULL) {
         cJSON_AddStringToObject(added, "route", driver->route);
         text_add(fair_next_clause(own), "the route is %s", driver->route);
     } else if (follows_replies(facts, workload, has_regions)) {
@@ -91,7 +88,7 @@ static bool has_usual_route(const struct fair_facts *facts, const cJSON *workloa
     }
     const char *route = cJSON_GetStringValue(json_get(workload, "route"));
     const char *usual = facts->traits.model->is_spread ? "leader nearest key" : "leader nearest";
-    return route != NULL && text_has_word(usual, route) && correction_applies(facts->root, "stated-defaults");
+    return route != NULL && text_has_word(usual, route);
 }
 
 /* Otherwise the order of "placement" would decide how long a failover takes.
@@ -101,7 +98,7 @@ static void decide_next_node(const struct fair_facts *facts, const cJSON *worklo
         has_usual_route(facts, workload) && json_get(workload, "by_distance") == NULL && facts->product == NULL;
     const bool fits = cJSON_IsObject(json_get(workload, "clients")) &&
                       fair_count_of(json_get(facts->system, "nodes")) <= BY_DISTANCE_MOST_NODES;
-    if (is_open && fits && facts->version->fills_systems && correction_applies(facts->root, "next-node")) {
+    if (is_open && fits && facts->defaults->fills_systems) {
         cJSON_AddTrueToObject(added, "by_distance");
     }
 }
@@ -111,7 +108,7 @@ static void decide_batch(const struct fair_facts *facts, const cJSON *workload, 
     const struct product_driver *driver = facts->product != NULL ? facts->product->driver : NULL;
     const char *kind = cJSON_GetStringValue(json_get(workload, "kind"));
     if (driver != NULL && driver->batch > 0 && kind != NULL && strcmp(kind, "queue") == 0 &&
-        json_get(workload, "batch") == NULL && correction_applies(facts->root, "product-drivers")) {
+        json_get(workload, "batch") == NULL) {
         cJSON_AddNumberToObject(added, "batch", driver->batch);
         text_add(fair_next_clause(own), "consumers take up to %u messages at a time", driver->batch);
     }
@@ -125,21 +122,19 @@ static bool drops_late_replies(const cJSON *workload) {
 
 /* A deadline of the user's own is used up. Meanwhile, a late reply to any attempt ends the request.
  * Depends on: the timeout, and the deadline. A deadline of three timeouts is the default, even if it is stated. */
-static void decide_retries(const struct fair_facts *facts, const struct fair_plan *plan, const cJSON *workload,
-                           sim_time deadline, cJSON *retries, struct text *words) {
-    const bool is_usual = deadline == FAIR_ATTEMPTS * plan->timeout && deadline >= LEAST_DEADLINE &&
-                          correction_applies(facts->root, "stated-defaults");
-    const bool has_deadline =
-        json_get(workload, "deadline") != NULL && !is_usual && correction_applies(facts->root, "deadline-retries");
-    const bool has_timeout = plan->timeout < deadline && !(has_deadline && drops_late_replies(workload));
-    const sim_time timeout = has_timeout ? plan->timeout : deadline;
+static void decide_retries(const struct fair_plan *plan, const cJSON *workload, sim_time deadline, cJSON *retries,
+                           struct text *words) {
+    const bool is_usual = deadline == FAIR_ATTEMPTS * plan->attempt && deadline >= LEAST_DEADLINE;
+    const bool has_deadline = json_get(workload, "deadline") != NULL && !is_usual;
+    const bool has_timeout = plan->attempt < deadline && !(has_deadline && drops_late_replies(workload));
+    const sim_time timeout = has_timeout ? plan->attempt : deadline;
     cJSON_AddNumberToObject(retries, "attempts", has_deadline ? FAIR_ENDLESS_ATTEMPTS : FAIR_ATTEMPTS);
     if (has_timeout) {
         cJSON_AddItemToObject(retries, "timeout", fair_time_value(timeout));
     }
     if (has_deadline) {
         fair_say_time(words, "until the deadline, attempts of at most", timeout);
-    } else if (FAIR_ATTEMPTS * plan->timeout + LONGEST_BACKOFFS <= deadline) {
+    } else if (FAIR_ATTEMPTS * plan->attempt + LONGEST_BACKOFFS <= deadline) {
         fair_say_time(words, "3 attempts of at most", timeout);
     } else {
         fair_say_time(words, "up to 3 attempts of at most", timeout);
@@ -148,18 +143,23 @@ static void decide_retries(const struct fair_facts *facts, const struct fair_pla
 }
 
 /* Whether the stated retries have the attempts and the timeout that would be filled in, and leave the rest open. */
-static bool states_usual_retries(const struct fair_facts *facts, const struct fair_plan *plan, const cJSON *retries) {
+static bool states_usual_retries(const struct fair_plan *plan, const cJSON *retries) {
     const uint32_t attempts = fair_count_of(json_get(retries, "attempts"));
     sim_time timeout = 0;
     json_read_time(json_get(retries, "timeout"), &timeout);
-    return (attempts == FAIR_ATTEMPTS || attempts == FAIR_ENDLESS_ATTEMPTS) && timeout == plan->timeout &&
-           json_get(retries, "nearest_again") == NULL && correction_applies(facts->root, "stated-defaults");
+    return (attempts == FAIR_ATTEMPTS || attempts == FAIR_ENDLESS_ATTEMPTS) && timeout == plan->attempt &&
+           json_get(retries, "nearest_again") == NULL;
+}
+
+/* A further attempt would only join the same queue. */
+static bool is_plain_server(const struct fair_facts *facts, const struct fair_plan *plan) {
+    return plan->nodes == 1 && !traits_have(&facts->traits, TRAIT_COPIES);
 }
 
 /* The deadline and the retries depend on: the timeout, the route, and the timeout of a client library. */
 static void decide_patience(const struct fair_facts *facts, const struct fair_plan *plan, const cJSON *workload,
                             bool is_nearest, cJSON *added, struct text *words) {
-    sim_time deadline = FAIR_ATTEMPTS * plan->timeout < LEAST_DEADLINE ? LEAST_DEADLINE : FAIR_ATTEMPTS * plan->timeout;
+    sim_time deadline = FAIR_ATTEMPTS * plan->attempt < LEAST_DEADLINE ? LEAST_DEADLINE : FAIR_ATTEMPTS * plan->attempt;
     const bool has_library = read_delivery_timeout(facts, &deadline);
     if (json_get(workload, "deadline") == NULL) {
         cJSON_AddItemToObject(added, "deadline", fair_time_value(deadline));
@@ -168,9 +168,12 @@ static void decide_patience(const struct fair_facts *facts, const struct fair_pl
     json_read_time(json_get(workload, "deadline"), &deadline);
     const cJSON *stated = json_get(workload, "retries");
     if (stated != NULL) {
-        if (is_nearest && !has_library && states_usual_retries(facts, plan, stated)) {
+        if (is_nearest && !has_library && states_usual_retries(plan, stated)) {
             cJSON_AddTrueToObject(cJSON_AddObjectToObject(added, "retries"), "nearest_again");
         }
+        return;
+    }
+    if (json_get(workload, "deadline") != NULL && is_plain_server(facts, plan) && !has_library) {
         return;
     }
     cJSON *retries = cJSON_AddObjectToObject(added, "retries");
@@ -179,8 +182,8 @@ static void decide_patience(const struct fair_facts *facts, const struct fair_pl
         text_add(fair_next_clause(words), "only the client library repeats requests");
         return;
     }
-    decide_retries(facts, plan, workload, deadline, retries, words);
-    if (is_nearest && !facts->has_first_plan) {
+    decide_retries(plan, workload, deadline, retries, words);
+    if (is_nearest) {
         cJSON_AddTrueToObject(retries, "nearest_again");
     }
 }
@@ -188,7 +191,7 @@ static void decide_patience(const struct fair_facts *facts, const struct fair_pl
 /* If every node has every key, any route leads to a replica. */
 static bool needs_route_by_key(const struct fair_facts *facts, const struct fair_plan *plan, const cJSON *workload) {
     const struct product_driver *driver = facts->product != NULL ? facts->product->driver : NULL;
-    if (driver == NULL || !driver->knows_replicas || !correction_applies(facts->root, "token-aware")) {
+    if (driver == NULL || !driver->knows_replicas) {
         return false;
     }
     return json_get(workload, "route") == NULL && plan->replicas > 0 && plan->replicas < plan->nodes;
@@ -197,9 +200,8 @@ static bool needs_route_by_key(const struct fair_facts *facts, const struct fair
 /* The route depends on: how the model reads, the product, the replicas, and whether the clients have regions. */
 cJSON *fair_decide_clients(const struct fair_facts *facts, const struct fair_plan *plan, const cJSON *workload,
                            struct text *own, struct text *shared) {
-    const char *target = cJSON_GetStringValue(json_get(workload, "target"));
     cJSON *added = cJSON_CreateObject();
-    if (target != NULL && strcmp(target, facts->name) != 0) {
+    if (!fair_calls(facts, workload)) {
         return added;
     }
     const bool has_regions = cJSON_IsObject(json_get(workload, "clients"));

@@ -1,7 +1,6 @@
 /* Three steps: read what the scenario says, decide what it leaves open, and then write that into the tree once. */
 #include "sim/scenario/defaults/fair_defaults.h"
 
-#include "sim/scenario/corrections.h"
 #include "sim/scenario/defaults/plan.h"
 #include "sim/scenario/designs.h"
 
@@ -10,9 +9,6 @@
 /* ---- Deciding ---- */
 
 static struct fair_plan decide_system(const struct fair_facts *facts) {
-    if (facts->has_first_plan) {
-        return fair_make_first_plan(facts);
-    }
     struct fair_plan plan = fair_make_plan(facts);
     fair_decide_local_reads(facts, &plan);
     fair_decide_quorums(facts, &plan);
@@ -25,13 +21,15 @@ static struct fair_plan decide_system(const struct fair_facts *facts) {
 static void decide_rest(const struct fair_facts *facts, struct fair_plan *plan) {
     if (json_get(json_get(facts->system, "disk"), "sync") == NULL) {
         cJSON *disk = cJSON_AddObjectToObject(plan->system, "disk");
-        cJSON_AddItemToObject(disk, "sync", cJSON_Parse(facts->version->disk_sync));
-        text_add(&plan->shared, "disks sync in %s", facts->version->disk_sync_words);
+        cJSON_AddItemToObject(disk, "sync", cJSON_Parse(facts->defaults->disk_sync));
+        text_add(&plan->shared, "disks sync in %s", facts->defaults->disk_sync_words);
     }
-    struct text unsaid = {0}; /* the words are those of the first workload */
+    struct text unsaid = {0}; /* the words are those of the system's first workload */
+    bool has_words = false;
     for (const cJSON *load = designs_next_workload(facts->root, NULL); load != NULL;
          load = designs_next_workload(facts->root, load)) {
-        const bool is_first = plan->workloads->child == NULL;
+        const bool is_first = !has_words && fair_calls(facts, load);
+        has_words = has_words || is_first;
         cJSON_AddItemToArray(plan->workloads, fair_decide_clients(facts, plan, load, is_first ? &plan->own : &unsaid,
                                                                   is_first ? &plan->shared : &unsaid));
     }
@@ -54,10 +52,12 @@ static void add_members(cJSON *to, const cJSON *added) {
     }
 }
 
-static const char *keep_words(struct reader *reader, struct text *words) {
-    const char *kept = arena_text(reader->arena, words->length > 0 ? words->bytes : "");
-    text_free(words);
-    return kept;
+/* The words about any system but the first begin with its name. */
+static void add_words(struct reader *reader, const char *name, const struct text *words, const char **all) {
+    if (words->length > 0) {
+        *all = arena_format(reader->arena, "%s%s%s%s%s", *all, (*all)[0] != '\0' ? "; " : "", name != NULL ? name : "",
+                            name != NULL ? ": " : "", words->bytes);
+    }
 }
 
 static void write_plan(struct reader *reader, cJSON *system, struct fair_plan *plan) {
@@ -76,14 +76,25 @@ static void write_plan(struct reader *reader, cJSON *system, struct fair_plan *p
             scenario->designs.fills_deadline = true;
         }
     }
-    if (plan->warmup > 0) {
-        designs_add(root, "warmup", fair_time_value(plan->warmup));
-        scenario->warmup = plan->warmup;
+    struct named_designs *designs = &scenario->designs;
+    const char *name = system != designs_target(root) ? system->string : NULL;
+    scenario->warmup = plan->warmup > scenario->warmup ? plan->warmup : scenario->warmup;
+    designs->settled = plan->settled > designs->settled ? plan->settled : designs->settled;
+    add_words(reader, name, &plan->own, &designs->own_defaults);
+    add_words(reader, name, &plan->shared, &designs->shared_defaults);
+    add_words(reader, name, &plan->stand_in, &designs->stand_in);
+}
+
+/* All systems share the longest warm-up that one of them needs. */
+static void write_warmup(struct reader *reader) {
+    struct scenario *scenario = reader->scenario;
+    if (scenario->warmup > 0 && json_get(reader->source->tree, "warmup") == NULL) {
+        struct text words = {0};
+        designs_add(reader->source->tree, "warmup", fair_time_value(scenario->warmup));
+        fair_say_time(&words, "measured from", scenario->warmup);
+        add_words(reader, NULL, &words, &scenario->designs.shared_defaults);
+        text_free(&words);
     }
-    scenario->designs.settled = plan->settled;
-    scenario->designs.own_defaults = keep_words(reader, &plan->own);
-    scenario->designs.shared_defaults = keep_words(reader, &plan->shared);
-    scenario->designs.stand_in = keep_words(reader, &plan->stand_in);
 }
 
 /* ---- The whole ---- */
@@ -125,63 +136,53 @@ static const char *keep_written(struct reader *reader) {
     return kept;
 }
 
-/* For a file that gets no defaults: whether these would change the timeouts of its target, or its clients' deadline. */
-static bool would_get_timeouts(const struct reader *reader) {
-    const cJSON *root = reader->source->tree, *target = designs_target(root), *load = designs_next_workload(root, NULL);
-    if (target == NULL || reader->source->problems.count > 0) {
-        return false;
-    }
-    cJSON *system = cJSON_Duplicate(target, true);
-    const struct fair_facts facts = fair_read_facts(reader, target->string, system);
-    bool differs = false;
-    if (facts.traits.model != NULL) {
-        struct fair_plan plan = fair_make_plan(&facts);
-        differs = load != NULL && json_get(load, "deadline") == NULL && FAIR_ATTEMPTS * plan.timeout > SIM_SECOND;
+/* With textbook defaults, variants of one system in one place are fair as they are. So `fills_any` is false for them.
+ */
+static void fill_system(struct reader *reader, cJSON *system, bool fills_any, struct fair_filling *filling) {
+    struct fair_facts facts = fair_read_facts(reader, system);
+    if (facts.traits.model != NULL && (fills_any || facts.users.home_count > 0)) {
+        facts.timeout_of_work = fair_timeout_of_work(reader);
+        struct fair_plan plan = decide_system(&facts);
+        decide_rest(&facts, &plan);
+        fair_aim_at_stand_in(&facts, &plan);
+        write_plan(reader, system, &plan);
+        fair_warn_of_missing_traits(&facts, &plan);
         fair_free_plan(&plan);
-        differs |= fair_open_of_kind(&facts, TRAIT_ELECTION_TIMEOUT) != NULL;
-        differs |= fair_open_of_kind(&facts, TRAIT_TIMEOUT) != NULL;
+        for (struct open_repair *it = filling->repairs; it != NULL; it = it->next) {
+            it->is_filled = it->is_filled || text_is_same(it->system, facts.name);
+        }
+        filling->is_done = true;
     }
     cJSON_Delete(facts.whole);
-    cJSON_Delete(system);
-    return differs;
 }
 
 struct fair_filling fair_defaults_fill(struct reader *reader) {
     struct scenario *scenario = reader->scenario;
-    struct fair_filling filling = {.is_done = false};
+    const cJSON *root = reader->source->tree, *systems = json_get(root, "systems");
     scenario->designs.own_defaults = scenario->designs.shared_defaults = scenario->designs.stand_in = "";
     scenario->designs.written = reader->options->is_draft ? "" : keep_written(reader);
-    if (reader->source->designs == NULL && !scenario->version.fills_systems) {
-        scenario->designs.has_old_timeouts = !reader->options->is_draft &&
-                                             json_get(reader->source->tree, "version") == NULL &&
-                                             would_get_timeouts(reader);
-        return filling;
+    const bool has_designs = reader->source->designs != NULL, has_system = has_designs && list_names(reader);
+    if (reader->source->problems.count > 0 || !cJSON_IsObject(systems)) {
+        return (struct fair_filling){.is_done = false};
     }
-    const bool has_system = list_names(reader) || scenario->version.fills_systems;
-    cJSON *system = designs_target(reader->source->tree);
-    if (system == NULL || reader->source->problems.count > 0) {
-        return filling;
+    struct fair_filling filling = {.repairs = fair_find_open_repairs(reader)};
+    if (!reader->is_untimed) {
+        fair_spread_clients(reader);
     }
-    const struct fair_facts facts = fair_read_facts(reader, system->string, system);
-    /* In version 1, variants of one system in one place are fair as they are. */
-    filling.is_done = facts.traits.model != NULL && (has_system || facts.users.home_count > 0);
-    if (filling.is_done) {
-        struct fair_plan plan = decide_system(&facts);
-        decide_rest(&facts, &plan);
-        fair_aim_at_stand_in(&facts, &plan);
-        filling.open_repairer = fair_leaves_repair_open(&facts) ? arena_text(&reader->source->arena, facts.name) : NULL;
-        filling.states_reads = fair_states_reads(&facts);
-        write_plan(reader, system, &plan);
-        fair_warn_of_missing_traits(&facts, &plan);
-        fair_free_plan(&plan);
+    if (has_designs || scenario->defaults.fills_systems) {
+        for (cJSON *system = systems->child; system != NULL; system = system->next) {
+            if (designs_is_target(root, system)) {
+                fill_system(reader, system, has_system || scenario->defaults.fills_systems, &filling);
+            }
+        }
+        write_warmup(reader);
     }
-    cJSON_Delete(facts.whole);
     return filling;
 }
 
 void fair_defaults_start_clients(struct reader *reader) {
     const cJSON *root = reader->source->tree;
-    if (!fair_has_system_that(reader, has_first_election) || !correction_applies(root, "client-start")) {
+    if (!fair_has_system_that(reader, has_first_election)) {
         return;
     }
     for (cJSON *load = designs_next_workload(root, NULL); load != NULL; load = designs_next_workload(root, load)) {

@@ -5,10 +5,17 @@
 
 #include "sim/scenario/read/reader.h"
 
+/* A system whose read repair can only be decided once it is read. */
+struct open_repair {
+    const char *system;
+    bool states_reads; /* the scenario says how many replicas a read waits for */
+    bool is_filled;    /* it gets the other defaults too */
+    struct open_repair *next;
+};
+
 struct fair_filling {
-    bool is_done;              /* false: this scenario gets no such defaults */
-    const char *open_repairer; /* the system whose read repair can only be decided once it is read; NULL: none */
-    bool states_reads;         /* the scenario says how many replicas a read of that system waits for */
+    bool is_done; /* false: no system of this scenario gets such defaults */
+    struct open_repair *repairs;
 };
 
 /* Call it after the regions are read, and before the systems. It also sets the scenario's `designs`. */

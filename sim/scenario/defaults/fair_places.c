@@ -19,10 +19,7 @@ static bool comes_first(const struct fair_users *users, double cost, uint32_t re
     if (cost != other_cost) {
         return cost < other_cost;
     }
-    if (users->orders_by_codes) {
-        return regions_compare(network, region, other) < 0;
-    }
-    return strcmp(network->regions[region], network->regions[other]) < 0;
+    return regions_compare(network, region, other) < 0;
 }
 
 void fair_users_add(struct fair_users *users, uint32_t region, uint64_t clients) {

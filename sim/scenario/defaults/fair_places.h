@@ -15,7 +15,6 @@ struct fair_users {
     /* If there are fewer nodes than homes, the first homes get them. With this, nodes then move to other homes for as
      * long as that lowers the clients' mean latency. */
     bool places_by_latency;
-    bool orders_by_codes; /* ties go by regions_compare, and not by the names as they are written */
 };
 
 /* Regions of nodes, in the order of the nodes. If there are more nodes, the list starts again. */

@@ -1,6 +1,5 @@
 #include "sim/scenario/defaults/plan.h"
 
-#include "sim/scenario/corrections.h"
 #include "sim/scenario/designs.h"
 #include "sim/scenario/places/region_names.h"
 
@@ -19,25 +18,34 @@ uint32_t fair_greater(uint32_t a, uint32_t b) {
     return a > b ? a : b;
 }
 
-static struct fair_users read_users(const cJSON *root, const struct scenario *scenario) {
-    const struct network_config *network = &scenario->network;
-    struct fair_users users = {.network = network,
-                               .places_by_latency = scenario->version.places_by_latency,
-                               .orders_by_codes = correction_applies(root, "same-places")};
+bool fair_calls(const struct fair_facts *facts, const cJSON *workload) {
+    return designs_target_of(facts->root, workload) == facts->system;
+}
+
+static struct fair_users read_users(const struct fair_facts *facts) {
+    const struct network_config *network = &facts->reader->scenario->network;
+    const cJSON *root = facts->root;
+    struct fair_users users = {.network = network, .places_by_latency = facts->defaults->places_by_latency};
     for (uint32_t region = 0; region < network->region_count; region++) {
         uint64_t clients = 0;
         for (const cJSON *load = designs_next_workload(root, NULL); load != NULL;
              load = designs_next_workload(root, load)) {
-            clients += fair_count_of(json_get(json_get(load, "clients"), network->regions[region]));
+            if (fair_calls(facts, load)) {
+                clients += fair_count_of(json_get(json_get(load, "clients"), network->regions[region]));
+            }
         }
         fair_users_add(&users, region, clients);
     }
     return users;
 }
 
-/* The share of writes in the first workload. Without a mix, it reads as often as it writes. */
-static double read_write_share(const cJSON *root) {
-    const cJSON *mix = json_get(designs_next_workload(root, NULL), "mix"), *item;
+/* The share of writes in the system's first workload. Without a mix, it reads as often as it writes. */
+static double read_write_share(const struct fair_facts *facts) {
+    const cJSON *load = designs_next_workload(facts->root, NULL);
+    while (load != NULL && !fair_calls(facts, load)) {
+        load = designs_next_workload(facts->root, load);
+    }
+    const cJSON *mix = json_get(load, "mix"), *item;
     double all = 0, writes = 0;
     cJSON_ArrayForEach(item, mix) {
         const double share = cJSON_IsString(item) ? strtod(item->valuestring, NULL) / 100 : item->valuedouble;
@@ -156,8 +164,8 @@ static void choose_product_row(const struct reader *reader, cJSON *system, const
     designs_add(system, "model", cJSON_CreateString(row->model));
 }
 
-/* `whole` is the system with its "like" written out. The model is NULL if it is unknown. */
-static struct traits fair_traits_of(const struct reader *reader, const cJSON *whole) {
+/* `whole` is the system with its "like" written out. */
+struct traits fair_traits_of(const struct reader *reader, const cJSON *whole) {
     const char *model = cJSON_GetStringValue(json_get(whole, "model"));
     return (struct traits){.model = fair_find_model(reader->options->models, model),
                            .given = json_get(whole, "params")};
@@ -176,40 +184,27 @@ bool fair_has_system_that(const struct reader *reader, bool (*test)(const struct
     return has;
 }
 
-struct fair_facts fair_read_facts(const struct reader *reader, const char *name, cJSON *system) {
-    const struct scenario *scenario = reader->scenario;
-    const cJSON *root = reader->source->tree;
-    const struct fair_users users = read_users(root, scenario);
-    const bool has_first_plan = fair_gets_first_plan(reader);
-    if (!has_first_plan) {
-        choose_product_row(reader, system, &users);
-    }
-    cJSON *whole = cJSON_Duplicate(system, true);
-    like_write_out_in(root, whole);
+struct fair_facts fair_read_facts(const struct reader *reader, cJSON *system) {
     struct fair_facts facts = {.reader = reader,
-                               .root = root,
-                               .version = &scenario->version,
-                               .name = name,
+                               .root = reader->source->tree,
+                               .defaults = &reader->scenario->defaults,
+                               .name = system->string,
                                .system = system,
-                               .whole = whole,
-                               .product = like_product(system),
-                               .traits = fair_traits_of(reader, whole),
-                               .users = users,
-                               .write_share = read_write_share(root),
-                               .duration = scenario->duration,
-                               .has_first_plan = has_first_plan};
-    facts.traits.copies = fair_copies(users.home_count);
+                               .duration = reader->scenario->duration};
+    facts.users = read_users(&facts);
+    facts.write_share = read_write_share(&facts);
+    choose_product_row(reader, system, &facts.users);
+    facts.whole = cJSON_Duplicate(system, true);
+    like_write_out(facts.whole);
+    facts.product = like_product(system);
+    facts.traits = fair_traits_of(reader, facts.whole);
+    facts.traits.copies = fair_copies(facts.users.home_count);
     return facts;
 }
 
-struct fair_plan fair_empty_plan(void) {
+struct fair_plan fair_make_plan(const struct fair_facts *facts) {
     struct fair_plan plan = {.system = cJSON_CreateObject(), .workloads = cJSON_CreateArray()};
     plan.params = cJSON_AddObjectToObject(plan.system, "params");
-    return plan;
-}
-
-struct fair_plan fair_make_plan(const struct fair_facts *facts) {
-    struct fair_plan plan = fair_empty_plan();
     fair_decide_layout(facts, &plan);
     fair_choose_timeout(facts, &plan);
     return plan;

@@ -4,6 +4,7 @@
 #ifndef SIM_SCENARIO_DEFAULTS_PLAN_H
 #define SIM_SCENARIO_DEFAULTS_PLAN_H
 
+#include "sim/scenario/defaults/fair_defaults.h"
 #include "sim/scenario/defaults/fair_places.h"
 #include "sim/scenario/model_traits.h"
 #include "sim/scenario/product/like.h"
@@ -19,7 +20,7 @@ enum {
 struct fair_facts {
     const struct reader *reader;
     const cJSON *root;
-    const struct scenario_version *version;
+    const struct default_set *defaults;
     const char *name;    /* of the system */
     const cJSON *system; /* as it is written */
     cJSON *whole;        /* with its "like" written out */
@@ -28,7 +29,7 @@ struct fair_facts {
     struct fair_users users;
     double write_share;
     sim_time duration;
-    bool has_first_plan; /* see first_plan.c */
+    sim_time timeout_of_work;
 };
 
 /* What is added to it. */
@@ -40,15 +41,17 @@ struct fair_plan {
     struct fair_places places; /* of the nodes; none: they are not known */
     double round_trip;         /* the longest one that the design meets, ns */
     sim_time timeout, warmup, settled;
+    sim_time attempt;                  /* the timeout of a client, which also waits for work and disks */
     struct text own, shared, stand_in; /* in words */
 };
 
 /* ---- plan.c ---- */
 
-struct fair_facts fair_read_facts(const struct reader *reader, const char *name, cJSON *system); /* free its `whole` */
+bool fair_calls(const struct fair_facts *facts, const cJSON *workload);        /* whether this system is its target */
+struct traits fair_traits_of(const struct reader *reader, const cJSON *whole); /* an unknown model is NULL */
+struct fair_facts fair_read_facts(const struct reader *reader, cJSON *system); /* free its `whole` */
 /* Decides the nodes, their places and the timeout, on which the other defaults depend. */
 struct fair_plan fair_make_plan(const struct fair_facts *facts);
-struct fair_plan fair_empty_plan(void);
 void fair_free_plan(struct fair_plan *plan);
 bool fair_has_system_that(const struct reader *reader, bool (*test)(const struct traits *traits));
 
@@ -66,11 +69,6 @@ cJSON *fair_time_value(sim_time time);
 cJSON *fair_places_value(const struct network_config *network, const struct fair_places *places);
 struct text *fair_next_clause(struct text *words);
 void fair_say_time(struct text *words, const char *what, sim_time time);
-
-/* ---- first_plan.c ---- */
-
-bool fair_gets_first_plan(const struct reader *reader);
-struct fair_plan fair_make_first_plan(const struct fair_facts *facts); /* it has the parameters too */
 
 /* ---- layout.c ---- */
 
@@ -90,11 +88,16 @@ void fair_decide_reordering(const struct fair_facts *facts, struct fair_plan *pl
 void fair_decide_warmup(const struct fair_facts *facts, struct fair_plan *plan);
 void fair_warn_of_missing_traits(const struct fair_facts *facts, const struct fair_plan *plan);
 
+/* ---- service_times.c, client_places.c and read_repair.c ---- */
+
+/* The least timeout that suits the stated times of work and of syncs, in all systems. */
+sim_time fair_timeout_of_work(struct reader *reader);
+void fair_spread_clients(const struct reader *reader); /* changes the workloads in the tree */
+struct open_repair *fair_find_open_repairs(const struct reader *reader);
+
 /* ---- quorums.c, clients.c and stand_in.c ---- */
 
 void fair_decide_quorums(const struct fair_facts *facts, struct fair_plan *plan);
-bool fair_leaves_repair_open(const struct fair_facts *facts);
-bool fair_states_reads(const struct fair_facts *facts); /* the replicas that a read waits for */
 /* Returns what is added to the workload. */
 cJSON *fair_decide_clients(const struct fair_facts *facts, const struct fair_plan *plan, const cJSON *workload,
                            struct text *own, struct text *shared);

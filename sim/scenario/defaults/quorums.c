@@ -1,14 +1,7 @@
-/* The replicas of a key, the sizes of its quorums, and how reads repair them. */
-#include "sim/scenario/defaults/fair_defaults.h"
+/* The replicas of a key, and the sizes of its quorums. */
 #include "sim/scenario/defaults/plan.h"
 
-#include "sim/scenario/corrections.h"
-#include "sim/scenario/designs.h"
 #include "sim/scenario/product/product_words.h"
-
-#include <string.h>
-
-/* ---- Replicas ---- */
 
 /* The zones of a region count as one. */
 static uint32_t count_regions(const struct fair_facts *facts, const uint32_t *places, uint32_t count) {
@@ -21,7 +14,7 @@ static uint32_t count_regions(const struct fair_facts *facts, const uint32_t *pl
         }
         regions += first == i;
     }
-    return correction_applies(facts->root, "zone-replicas") ? regions : count;
+    return regions;
 }
 
 static uint32_t count_homes(const struct fair_facts *facts) {
@@ -58,7 +51,7 @@ static uint32_t count_with_factor(const struct fair_facts *facts, const struct f
 /* For a product that counts replicas in each region; otherwise 0. */
 static uint32_t replicas_by_factor(const struct fair_facts *facts, const struct fair_plan *plan, uint32_t most) {
     uint32_t factor = product_usual_factor(facts->product);
-    if (factor == 0 || !correction_applies(facts->root, "three-replicas")) {
+    if (factor == 0) {
         return 0;
     }
     while (factor > 1 && count_with_factor(facts, plan, factor) > most) {
@@ -69,7 +62,7 @@ static uint32_t replicas_by_factor(const struct fair_facts *facts, const struct 
 
 /* Over several regions, each node has a replica, as each node of a consensus group has a copy.
  * Depends on: the nodes, their regions and those of the clients, and the stated quorums. */
-static uint32_t choose_replicas(const struct fair_facts *facts, const struct fair_plan *plan, const char *name) {
+static uint32_t usual_replicas(const struct fair_facts *facts, const struct fair_plan *plan, const char *name) {
     const double high = traits_parameter(facts->traits.model, name)->high;
     const uint32_t most = high > 0 && high < plan->nodes ? (uint32_t)high : plan->nodes;
     const uint32_t by_factor = replicas_by_factor(facts, plan, most);
@@ -80,6 +73,29 @@ static uint32_t choose_replicas(const struct fair_facts *facts, const struct fai
     const bool is_spread = count_homes(facts) > 1 || count_regions(facts, plan->places.regions, plan->places.count) > 1;
     const uint32_t least = fair_least_copies(facts, count_homes(facts));
     return (is_spread && most == plan->nodes) || least > most ? most : least;
+}
+
+/* Whether the quorums overlap among this many replicas. An open one is a majority. */
+static bool do_quorums_overlap(const struct fair_facts *facts, uint32_t replicas) {
+    uint32_t sum = 0;
+    for (const struct model_trait *it = NULL; (it = traits_next(&facts->traits, TRAIT_QUORUM, it)) != NULL;) {
+        const uint32_t given = it->parameter != NULL ? fair_count_of(traits_given(&facts->traits, it->parameter)) : 0;
+        sum += given > 0 ? given : replicas / 2 + 1;
+    }
+    return sum > replicas;
+}
+
+/* Quorums that overlap among three replicas are meant to overlap, so further replicas must not keep them apart. */
+static uint32_t choose_replicas(const struct fair_facts *facts, const struct fair_plan *plan, const char *name) {
+    enum { FEWEST_REPLICAS = 3 };
+    uint32_t replicas = usual_replicas(facts, plan, name);
+    if (traits_apply(&facts->traits, "read_level=counts write_level=counts scope=global") &&
+        do_quorums_overlap(facts, FEWEST_REPLICAS)) {
+        while (!do_quorums_overlap(facts, replicas)) {
+            replicas--;
+        }
+    }
+    return replicas;
 }
 
 /* Whether these are the replicas of a product that puts some into each of its several regions. */
@@ -110,68 +126,10 @@ void fair_decide_quorums(const struct fair_facts *facts, struct fair_plan *plan)
             text_add(fair_next_clause(&plan->own), "%s = %u", it->parameter, majority);
         }
     }
-    const bool has_zones = correction_applies(facts->root, "zone-replicas") && has_several_zones(facts, plan);
+    const bool has_zones = has_several_zones(facts, plan);
     const bool has_regions = count_homes(facts) > 1 || has_factor_in_regions(facts, plan);
     if (spread != NULL && (has_regions || has_zones) && replicas < plan->nodes) {
         cJSON_AddStringToObject(plan->params, spread, "regions");
         text_add(fair_next_clause(&plan->own), "replicas spread over the %s", has_regions ? "regions" : "zones");
-    }
-}
-
-/* ---- Read repair ---- */
-
-bool fair_leaves_repair_open(const struct fair_facts *facts) {
-    const struct traits *traits = &facts->traits;
-    if (facts->product != NULL || traits_given(traits, "read_repair") != NULL) {
-        return false;
-    }
-    return traits_apply(traits, "read_repair=write_back") && correction_applies(facts->root, "stated-reads");
-}
-
-bool fair_states_reads(const struct fair_facts *facts) {
-    return traits_given(&facts->traits, "r") != NULL || traits_given(&facts->traits, "read_level") != NULL;
-}
-
-static bool claims_linearizable(const struct system_config *system) {
-    const struct model *model = system->model;
-    for (const struct claim *it = model->claims; it != NULL && it->check != NULL; it++) {
-        if (text_is_same(it->check, "linearizable")) {
-            return model->claim_stands == NULL || model->claim_stands(it, system->params, system->nodes);
-        }
-    }
-    return false;
-}
-
-/* A write-back makes a read wait for more replicas than the scenario has stated, which is only worth it if the design
- * then is linearizable. Otherwise the choice is written in any case, because the resolved text states `r`.
- * Depends on: whether the scenario says what a read waits for, and the values on which the model's claim rests. */
-void fair_defaults_repair_reads(struct reader *reader, const struct fair_filling *filling) {
-    struct scenario *scenario = reader->scenario;
-    if (filling->open_repairer == NULL || reader->source->problems.count > 0) {
-        return;
-    }
-    struct system_config *system = &reader->systems[reader_system(reader, NULL, filling->open_repairer)];
-    const struct parameter *repair = traits_parameter(system->model, "read_repair");
-    if (repair == NULL || claims_linearizable(system)) {
-        return;
-    }
-    const char *value = filling->states_reads ? "blocking" : "write_back";
-    int32_t choice = 0;
-    while (repair->choices[choice] != NULL && !text_is_same(repair->choices[choice], value)) {
-        choice++;
-    }
-    if (repair->choices[choice] == NULL) {
-        return; /* a plug-in may lack it */
-    }
-    void *params = reader_alloc(reader, 1, system->model->params_bytes);
-    memcpy(params, system->params, system->model->params_bytes);
-    memcpy((char *)params + repair->offset, &choice, sizeof choice);
-    system->params = params;
-    cJSON *item = cJSON_GetObjectItemCaseSensitive(json_get(reader->source->tree, "systems"), system->name);
-    designs_add(designs_object_at(item, "params"), repair->name, cJSON_CreateString(value));
-    if (filling->states_reads) {
-        const char *before = scenario->designs.own_defaults;
-        scenario->designs.own_defaults =
-            arena_format(reader->arena, "%s%sread_repair = blocking", before, before[0] != '\0' ? "; " : "");
     }
 }

@@ -1,6 +1,5 @@
 #include "sim/scenario/defaults/roles.h"
 
-#include "sim/scenario/corrections.h"
 #include "sim/scenario/real_server.h"
 
 #include <string.h>
@@ -91,8 +90,7 @@ static bool has_several_leaders(const struct scenario *scenario) {
 /* Depends on: the targets of the workloads, and the dependencies of the systems. */
 uint32_t roles_find_system(const struct reader *reader, enum selector_kind role) {
     const struct scenario *scenario = reader->scenario;
-    if (scenario->system_count < 2 || !scenario->version.has_nearest_roles || reader->source->problems.count > 0 ||
-        !correction_applies(reader->source->tree, "nearest-role")) {
+    if (scenario->system_count < 2 || !scenario->defaults.has_nearest_roles || reader->source->problems.count > 0) {
         return UINT32_MAX;
     }
     if ((role == SELECT_LEADER || role == SELECT_FOLLOWERS) && has_several_leaders(scenario)) {

@@ -2,50 +2,9 @@
 #include "sim/scenario/defaults/plan.h"
 
 #include "sim/machine/family.h"
-#include "sim/scenario/corrections.h"
 #include "sim/scenario/places/regions.h"
 
 #include <string.h>
-
-/* ---- Earlier revisions followed a rival ---- */
-
-/* CONFIG_NO_REGION: its nodes have no regions. */
-static uint32_t find_leader_region(const struct fair_facts *facts) {
-    const struct model_trait *leaders = traits_next(&facts->traits, TRAIT_LEADERS, NULL);
-    struct fair_places ranked = fair_read_places(
-        facts->users.network, leaders != NULL ? traits_given(&facts->traits, leaders->parameter) : NULL);
-    struct fair_plan plan = fair_make_plan(facts);
-    if (ranked.count == 0 && plan.places.count > 0 && plan.nodes > 0) {
-        ranked = facts->users.home_count > 0 ? fair_rank_candidates(facts, &plan) : plan.places;
-    }
-    fair_free_plan(&plan);
-    return ranked.count > 0 ? ranked.regions[0] : CONFIG_NO_REGION;
-}
-
-/* The name of the first design that has a leader, and where that starts. NULL: no design has one. */
-static const char *find_other_leader(const struct reader *reader, const struct fair_facts *own, uint32_t *region) {
-    const cJSON *entry, *designs = reader->source->designs, *shared = json_get(own->system, "placement");
-    if (json_get(cJSON_GetArrayItem(designs, (int)reader->source->design), "placement") != NULL) {
-        shared = NULL;
-    }
-    const char *found = NULL;
-    for (entry = designs != NULL ? designs->child : NULL; entry != NULL && found == NULL; entry = entry->next) {
-        cJSON *system = cJSON_Duplicate(entry, true);
-        if (shared != NULL && json_get(system, "placement") == NULL) {
-            cJSON_AddItemToObject(system, "placement", cJSON_Duplicate(shared, true));
-        }
-        const struct fair_facts facts = fair_read_facts(reader, own->name, system);
-        if (facts.traits.model != NULL && facts.traits.model->has_leader) {
-            found = entry->string;
-            *region = find_leader_region(&facts);
-        }
-        cJSON_Delete(facts.whole);
-        cJSON_Delete(system);
-    }
-    return found;
-}
-
-/* ---- The stand-in ---- */
 
 /* Returns how many targets it has replaced. */
 static uint32_t replace_leader(cJSON *item, const char *system, const char *node) {
@@ -74,15 +33,11 @@ void fair_aim_at_stand_in(const struct fair_facts *facts, struct fair_plan *plan
     const struct network_config *network = facts->users.network;
     cJSON *faults = cJSON_GetObjectItemCaseSensitive(reader->source->tree, "faults");
     const bool is_design = reader->source->designs != NULL || traits_have(&facts->traits, TRAIT_COPIES);
-    if (faults == NULL || !is_design || facts->has_first_plan || fair_has_system_that(reader, may_have_leader)) {
+    if (faults == NULL || !is_design || fair_has_system_that(reader, may_have_leader)) {
         return;
     }
     uint32_t region = CONFIG_NO_REGION;
-    if (!correction_applies(facts->root, "own-stand-in")) {
-        if (find_other_leader(reader, facts, &region) == NULL) {
-            return;
-        }
-    } else if (plan->places.count > 0 && plan->nodes > 0 && facts->users.home_count > 0) {
+    if (plan->places.count > 0 && plan->nodes > 0 && facts->users.home_count > 0) {
         region = fair_rank_leaders(&facts->users, &plan->places, plan->nodes, 1).regions[0];
     }
     const bool is_placed = region != CONFIG_NO_REGION && plan->places.count > 0;

@@ -2,7 +2,6 @@
 #include "sim/scenario/defaults/plan.h"
 
 #include "sim/machine/family.h"
-#include "sim/scenario/corrections.h"
 #include "sim/scenario/designs.h"
 #include "sim/scenario/places/region_names.h"
 #include "sim/scenario/read/network/homes.h"
@@ -68,28 +67,28 @@ static bool *mark_clients(const struct fair_facts *facts) {
     return marks;
 }
 
-/* Between two nodes, or a node and a client. Earlier revisions took any two places of the network. */
+/* Between two nodes, or a node and a client. */
 static double longest_round_trip(const struct fair_facts *facts, const struct fair_plan *plan) {
     const struct network_config *network = facts->users.network;
     double longest = 2 * dist_mean(&network->base.latency);
     if (network->round_trip == NULL) {
         return longest;
     }
-    const bool takes_all = !correction_applies(facts->root, "own-timeouts");
     const bool *has_nodes = mark_nodes(facts, plan), *has_clients = mark_clients(facts);
     const double jitter = 2 * dist_mean(&network->region_jitter);
     for (size_t i = 0; i < (size_t)network->region_count * network->region_count; i++) {
         const size_t from = i / network->region_count, to = i % network->region_count;
         const bool reaches_node = has_nodes[to] && (has_nodes[from] || has_clients[from]);
         const bool reaches_client = has_nodes[from] && has_clients[to];
-        if (takes_all || reaches_node || reaches_client) {
+        if (reaches_node || reaches_client) {
             longest = fmax(longest, (double)network->round_trip[i] + jitter);
         }
     }
     return longest;
 }
 
-/* Depends on: the places of the nodes of all systems, and those of the clients. */
+/* Depends on: the places of the nodes of all systems, and those of the clients. That of an attempt also depends on
+ * the times of work. */
 void fair_choose_timeout(const struct fair_facts *facts, struct fair_plan *plan) {
     plan->round_trip = longest_round_trip(facts, plan);
     plan->timeout = 60 * SIM_SECOND;
@@ -97,6 +96,8 @@ void fair_choose_timeout(const struct fair_facts *facts, struct fair_plan *plan)
         const sim_time timeout = ((sim_time)plan->round_trip * TIMEOUT_ROUND_TRIPS / TIME_STEP + 1) * TIME_STEP;
         plan->timeout = timeout > LEAST_TIMEOUT ? timeout : LEAST_TIMEOUT;
     }
+    const sim_time of_work = (facts->timeout_of_work + TIME_STEP - 1) / TIME_STEP * TIME_STEP;
+    plan->attempt = of_work > plan->timeout ? of_work : plan->timeout;
 }
 
 /* ---- Parameters ---- */
@@ -121,7 +122,7 @@ static sim_time choose_heartbeat(const struct fair_facts *facts, const struct fa
     if (fair_open_parameter(facts, election) != NULL) {
         return plan->timeout / HEARTBEATS;
     }
-    if (election == NULL || facts->product != NULL || !correction_applies(facts->root, "stated-defaults")) {
+    if (election == NULL || facts->product != NULL) {
         return 0;
     }
     const cJSON *given = traits_given(&facts->traits, election->parameter);
@@ -161,7 +162,7 @@ void fair_decide_timeouts(const struct fair_facts *facts, struct fair_plan *plan
 /* Depends on: the round trip. */
 void fair_decide_pipeline(const struct fair_facts *facts, struct fair_plan *plan) {
     const char *name = fair_open_of_kind(facts, TRAIT_PIPELINE);
-    const bool sizes_window = facts->version->suits_load && correction_applies(facts->root, "sized-window");
+    const bool sizes_window = facts->defaults->suits_load;
     if (name == NULL || (!sizes_window && facts->users.home_count == 0)) {
         return;
     }
@@ -195,7 +196,7 @@ void fair_decide_reordering(const struct fair_facts *facts, struct fair_plan *pl
     const char *name = fair_open_of_kind(facts, TRAIT_KEEPS_EARLY);
     const bool reorders =
         has_random_delay(json_get(facts->root, "network")) || has_random_delay(json_get(facts->root, "faults"));
-    if (name != NULL && reorders && facts->version->suits_load && correction_applies(facts->root, "early-appends")) {
+    if (name != NULL && reorders && facts->defaults->suits_load) {
         cJSON_AddTrueToObject(plan->params, name);
         text_add(fair_next_clause(&plan->own), "followers keep early messages");
     }
@@ -229,7 +230,7 @@ void fair_decide_local_reads(const struct fair_facts *facts, struct fair_plan *p
 static sim_time time_to_settle(const struct fair_facts *facts, const struct fair_plan *plan) {
     const sim_time usual = (3 * plan->timeout / SIM_SECOND + 1) * SIM_SECOND;
     const struct model_trait *election = traits_next(&facts->traits, TRAIT_FIRST_ELECTION, NULL);
-    if (election == NULL || facts->has_first_plan) {
+    if (election == NULL) {
         return usual;
     }
     const cJSON *range = traits_given(&facts->traits, election->parameter);
@@ -258,9 +259,6 @@ void fair_decide_warmup(const struct fair_facts *facts, struct fair_plan *plan) 
     const sim_time wanted = time_to_settle(facts, plan);
     plan->settled = wanted < facts->duration / 2 ? wanted : facts->duration / 2;
     plan->warmup = wanted < calm / 2 ? wanted : calm / 2;
-    if (plan->warmup > 0) {
-        fair_say_time(&plan->shared, "measured from", plan->warmup);
-    }
 }
 
 /* Without traits, nothing says which of a plug-in's durations are timeouts. */

@@ -93,8 +93,7 @@ void edit_add_operation(struct edit *edit, uint32_t workload, sim_time at, cJSON
     cJSON *object = config->name[0] == '\0'
                         ? edit_object(edit, edit->root, "workload")
                         : edit_object(edit, edit_object(edit, edit->root, "workloads"), config->name);
-    const char *key = json_get(object, "besides") != NULL ? "besides" : "extra_operations";
-    edit_insert(edit_array(edit, object, key), earlier, entry);
+    edit_insert(edit_array(edit, object, "extra_operations"), earlier, entry);
 }
 
 void edit_lengthen(struct edit *edit, sim_time more) {

@@ -356,7 +356,6 @@ void edit_remove_place(struct edit *edit, struct edit_designs designs, const cha
     if (edit_count_users(edit->scenario, place) > 0) {
         edit_set_users(edit, place, 0);
     }
-    remove_mentions(derive_workload(edit->root, 0), "besides", place);
     remove_mentions(derive_workload(edit->root, 0), "extra_operations", place);
     remove_mentions(edit->root, "faults", place);
     remove_mentions(network, "links", place);

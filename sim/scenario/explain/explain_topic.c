@@ -4,6 +4,7 @@
 #include "sim/format/describe.h"
 #include "sim/measure/systems/states.h"
 #include "sim/scenario/read/reader.h"
+#include "sim/scenario/upgrade.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -80,12 +81,9 @@ static void describe_field(const struct description *to, const struct field *fie
     text_add(&kind, "(%s%s%s%s%s", expected, field->type == FIELD_SHARE ? ", or such as \"5%\"" : "",
              field->preset != NULL ? "; default " : "", field->preset != NULL ? field->preset : "",
              field->is_required ? "; required" : "");
-    if (field->alias != NULL) {
-        text_add(&kind, "; older name \"%s\"", field->name);
-    }
     text_add(&kind, ")");
     field_add_meaning(field, &meaning);
-    describe_term(to, field->alias != NULL ? field->alias : field->name, meaning.bytes);
+    describe_term(to, field->name, meaning.bytes);
     describe_words(to, DESCRIBE_COLUMN, kind.bytes);
     text_free(&kind);
     text_free(&meaning);
@@ -233,7 +231,8 @@ static bool describe_key_of(const struct description *to, const struct object_ty
     bool is_found = false;
     for (const struct object_type *part = type; part != NULL; part = part->also) {
         for (const struct field *field = part->fields; field->name != NULL; field++) {
-            if (strcmp(field->name, name) == 0 || (field->alias != NULL && strcmp(field->alias, name) == 0)) {
+            const char *old = upgrade_old_key(part->name, field->name);
+            if (strcmp(field->name, name) == 0 || (old != NULL && strcmp(old, name) == 0)) {
                 text_add(to->out, "%s\"%s\" of %s:\n", to->out->length > 0 ? "\n" : "", name, type->name);
                 describe_field(to, field, references);
                 is_found = true;
@@ -319,9 +318,6 @@ size_t scenario_topics(const char **names, size_t most) {
         for (; type != NULL; type = type->also) {
             for (const struct field *field = type->fields; field->name != NULL; field++) {
                 add_name(names, &count, most, field->name);
-                if (field->alias != NULL) {
-                    add_name(names, &count, most, field->alias);
-                }
             }
         }
     }

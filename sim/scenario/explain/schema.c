@@ -6,6 +6,7 @@
 #include "sim/scenario/product/product.h"
 #include "sim/scenario/product/product_setting.h"
 #include "sim/scenario/read/additions.h"
+#include "sim/scenario/upgrade.h"
 
 #include <string.h>
 
@@ -239,10 +240,12 @@ static void write_properties(const struct object_type *type, struct text *out) {
     for (; type != NULL; type = type->also) {
         for (const struct field *field = type->fields; field->name != NULL; field++) {
             write_property(field->name, field, is_mergeable, out);
-            if (field->alias != NULL) {
-                write_property(field->alias, field, is_mergeable, out);
+            const char *old = upgrade_old_key(type->name, field->name);
+            if (old != NULL) {
+                text_add(out, ",\n\"%s\": {\"deprecated\": true}", old);
             }
         }
+        text_add(out, "%s", type == &scenario_type ? ",\n" UPGRADE_SCHEMA : "");
     }
     text_add(out, "}");
 }
@@ -446,10 +449,8 @@ static void write_whole(struct text *out) {
 }
 
 void scenario_schema(const struct model_list *models, struct text *out) {
-    text_add(out,
-             "{\n\"$schema\": \"https://json-schema.org/draft/2020-12/schema\",\n"
-             "\"title\": \"Scenario of Spacelike, version %d\",\n",
-             SCENARIO_NEWEST_VERSION);
+    text_add(out, "{\n\"$schema\": \"https://json-schema.org/draft/2020-12/schema\",\n"
+                  "\"title\": \"Scenario of Spacelike\",\n");
     write_object_body(&scenario_type, out);
     text_add(out, ",\n\"anyOf\": [{\"required\": [\"extends\"]}, {\"required\": [\"duration\", \"designs\"]}, ");
     write_whole(out);

@@ -1,9 +1,14 @@
 #include "sim/scenario/places/placement.h"
 
+#include "sim/base/compare.h"
+#include "sim/base/memory.h"
 #include "sim/scenario/designs.h"
+#include "sim/scenario/places/places.h"
 #include "sim/scenario/product/like.h"
 
 #include <math.h>
+#include <stdlib.h>
+#include <string.h>
 
 enum { MOST_NODES = 10000 }; /* as many as a list may have */
 
@@ -45,7 +50,63 @@ static const cJSON *check_counts(const cJSON *system, uint32_t each, uint32_t *s
     return NULL;
 }
 
-const cJSON *placement_write_out(cJSON *system, struct text *refusal) {
+struct counted_place {
+    const cJSON *count;
+    const char *code; /* the same for a city and its region */
+    double clients;
+};
+
+static const char *code_of(const char *name) {
+    const struct place *place = place_of_name(name, CLOUD_NONE);
+    return place != NULL ? place->name : name;
+}
+
+static double count_clients_in(const cJSON *root, const char *code) {
+    double sum = 0;
+    for (const cJSON *load = designs_next_workload(root, NULL); load != NULL;
+         load = designs_next_workload(root, load)) {
+        const cJSON *clients = json_get(load, "clients");
+        for (const cJSON *it = cJSON_IsObject(clients) ? clients->child : NULL; it != NULL; it = it->next) {
+            sum += cJSON_IsNumber(it) && text_is_same(code_of(it->string), code) ? it->valuedouble : 0;
+        }
+    }
+    return sum;
+}
+
+static int compare_counted_places(const void *left, const void *right) {
+    const struct counted_place *a = left, *b = right;
+    if (a->clients != b->clients) {
+        return a->clients > b->clients ? -1 : 1;
+    }
+    if (a->count->valuedouble != b->count->valuedouble) {
+        return a->count->valuedouble > b->count->valuedouble ? -1 : 1;
+    }
+    return compare_then(strcmp(a->code, b->code), strcmp(a->count->string, b->count->string));
+}
+
+/* Some models let the first node lead. So the place with the most clients comes first, and then that with most nodes.
+ */
+static cJSON *list_places(const cJSON *root, const cJSON *counts, uint32_t each) {
+    struct counted_place *ranked = memory_new((size_t)cJSON_GetArraySize(counts), sizeof *ranked);
+    size_t count = 0;
+    for (const cJSON *it = counts->child; it != NULL; it = it->next) {
+        ranked[count++] = (struct counted_place){it, code_of(it->string), count_clients_in(root, code_of(it->string))};
+    }
+    qsort(ranked, count, sizeof *ranked, compare_counted_places);
+    cJSON *list = cJSON_CreateArray();
+    list->valueint = counts->valueint;
+    for (const struct counted_place *it = ranked; it < ranked + count; it++) {
+        for (uint32_t i = 0; i < (uint32_t)it->count->valuedouble / each; i++) {
+            cJSON *name = cJSON_CreateString(it->count->string);
+            name->valueint = it->count->valueint;
+            cJSON_AddItemToArray(list, name);
+        }
+    }
+    free(ranked);
+    return list;
+}
+
+const cJSON *placement_write_out(const cJSON *root, cJSON *system, struct text *refusal) {
     const cJSON *counts = json_get(system, "placement");
     if (!cJSON_IsObject(counts)) {
         return NULL;
@@ -58,16 +119,7 @@ const cJSON *placement_write_out(cJSON *system, struct text *refusal) {
     if (wrong != NULL) {
         return wrong;
     }
-    cJSON *list = cJSON_CreateArray();
-    list->valueint = counts->valueint;
-    for (const cJSON *it = counts->child; it != NULL; it = it->next) {
-        for (uint32_t i = 0; i < (uint32_t)it->valuedouble / each; i++) {
-            cJSON *name = cJSON_CreateString(it->string);
-            name->valueint = it->valueint;
-            cJSON_AddItemToArray(list, name);
-        }
-    }
-    cJSON_ReplaceItemInObjectCaseSensitive(system, "placement", list);
+    cJSON_ReplaceItemInObjectCaseSensitive(system, "placement", list_places(root, counts, each));
     if (json_get(system, "nodes") == NULL) {
         designs_add(system, "nodes", cJSON_CreateNumber(sum));
     }

@@ -1,7 +1,6 @@
 #include "sim/scenario/product/like.h"
 
 #include "sim/scenario/common_name.h"
-#include "sim/scenario/corrections.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -73,32 +72,6 @@ static cJSON *defaults_of(const struct product *product, const cJSON *system) {
     return defaults;
 }
 
-static void undo_change(cJSON *defaults, const struct product_change *change) {
-    cJSON *before = cJSON_Parse(change->before);
-    assert(before != NULL);
-    for (const cJSON *part = before->child; part != NULL; part = part->next) {
-        cJSON *own = cJSON_GetObjectItemCaseSensitive(defaults, part->string);
-        assert(own != NULL);
-        for (const cJSON *it = part->child; it != NULL; it = it->next) {
-            cJSON_DeleteItemFromObjectCaseSensitive(own, it->string);
-            if (!cJSON_IsNull(it)) {
-                cJSON_AddItemToObject(own, it->string, cJSON_Duplicate(it, true));
-            }
-        }
-    }
-    cJSON_Delete(before);
-}
-
-static void go_back_to(uint32_t revision, const struct product *product, cJSON *defaults) {
-    char name[64];
-    snprintf(name, sizeof name, "%.*s", (int)strcspn(product->names, " "), product->names);
-    for (const struct product_change *it = product_changes; it->names != NULL && it->revision > revision; it++) {
-        if (product_is_named(it->names, name) && text_is_same(it->model, product->model)) {
-            undo_change(defaults, it);
-        }
-    }
-}
-
 static void place_at(cJSON *item, const cJSON *like) {
     item->valueint = like->valueint;
     for (cJSON *child = item->child; child != NULL; child = child->next) {
@@ -125,18 +98,13 @@ static void drop_given(cJSON *defaults, const char *model, const cJSON *params) 
     }
 }
 
-void like_write_out(cJSON *system) {
-    like_write_out_in(NULL, system);
-}
-
 /* Objects such as "params" and "disk" merge. Their members do not, because one may be a distribution. */
-void like_write_out_in(const cJSON *root, cJSON *system) {
+void like_write_out(cJSON *system) {
     const struct product *product = like_product(system);
     if (product == NULL) {
         return;
     }
     cJSON *defaults = defaults_of(product, system), *part;
-    go_back_to(corrections_revision_of(root), product, defaults);
     place_at(defaults, json_get(system, "like"));
     drop_given(cJSON_GetObjectItemCaseSensitive(defaults, "params"), product->model, json_get(system, "params"));
     cJSON_ArrayForEach(part, defaults) {
@@ -153,7 +121,7 @@ cJSON *like_parse(const char *resolved) {
     cJSON *root = cJSON_Parse(resolved), *system;
     const cJSON *systems = json_get(root, "systems");
     cJSON_ArrayForEach(system, systems) {
-        like_write_out_in(root, system);
+        like_write_out(system);
     }
     return root;
 }

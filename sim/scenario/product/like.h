@@ -11,8 +11,6 @@ const struct product *like_product(const cJSON *system); /* NULL: the system has
 /* Adds what the system's "like" stands for. The added values have the position of "like". Does nothing if the system
  * has no valid "like". */
 void like_write_out(cJSON *system);
-/* The same with the defaults of the "revision" of the scenario `root`. */
-void like_write_out_in(const cJSON *root, cJSON *system);
 
 /* Parses a scenario's resolved text, and writes out all its systems. Free with cJSON_Delete. */
 cJSON *like_parse(const char *resolved);

@@ -197,15 +197,6 @@ struct product {
 
 extern const struct product *const product_table[]; /* ends with NULL */
 
-/* Defaults that a product had before a revision (corrections.h). */
-struct product_change {
-    uint32_t revision;
-    const char *names; /* the first name of each entry */
-    const char *model;
-    const char *before; /* members of "params" and "disk"; null: it had the model's default */
-};
-extern const struct product_change product_changes[]; /* the newest first; ends with a row without names */
-
 struct product_short_name {
     const char *names; /* separated by spaces, in lower case */
     const char *usual; /* a name in product_table */

@@ -150,8 +150,7 @@ static void explain_like(const char *name, const struct product *product, const 
 static void explain_filled(const char *name, const struct product *product, const struct model_list *models,
                            const struct description *to) {
     struct text text = {0}, filled = {0};
-    text_add(&text,
-             "{\"version\": 2, \"duration\": \"60s\", \"systems\": {\"it\": {\"like\": \"%s\", \"model\": \"%s\"", name,
+    text_add(&text, "{\"duration\": \"60s\", \"systems\": {\"it\": {\"like\": \"%s\", \"model\": \"%s\"", name,
              product->model);
     if (product->uses != NULL) {
         text_add(&text,
@@ -168,11 +167,11 @@ static void explain_filled(const char *name, const struct product *product, cons
     }
     if (filled.length > 0) {
         filled.bytes[filled.length - 1] = '.';
-        add_paragraph("Version 2", filled.bytes, to);
+        add_paragraph("Filled in", filled.bytes, to);
     }
     if (product->counting == PRODUCT_COUNTS_AS_MODEL || product->counting == PRODUCT_COUNTS_VOTERS) {
         add_paragraph("Regions",
-                      "in version 2 and in \"designs\", the nodes and timeouts that a target leaves open follow the "
+                      "the nodes and timeouts that a target leaves open follow the "
                       "regions of its clients.",
                       to);
     }

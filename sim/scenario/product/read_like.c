@@ -58,7 +58,7 @@ cJSON *read_like(struct reader *reader, const cJSON *system) {
     }
     if (like_product(system) != NULL) {
         cJSON *whole = cJSON_Duplicate(system, true);
-        like_write_out_in(reader->source->tree, whole);
+        like_write_out(whole);
         return whole;
     }
     bool is_known = cJSON_IsString(like) && product_find(like->valuestring, NULL) != NULL;

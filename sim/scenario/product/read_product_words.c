@@ -68,9 +68,9 @@ static void describe_system(struct writer *it) {
     const cJSON *root = it->reader->source->tree, *placement = json_get(it->system, "placement");
     const size_t listed = cJSON_IsArray(placement) ? (size_t)cJSON_GetArraySize(placement) : 0;
     struct given_settings *all = &it->all;
-    const bool is_target = designs_target(root) == it->system;
+    const bool is_target = designs_is_target(root, it->system);
     const bool is_filled =
-        is_target && scenario->version.fills_systems &&
+        is_target && scenario->defaults.fills_systems &&
         (all->product->counting == PRODUCT_COUNTS_AS_MODEL || all->product->counting == PRODUCT_COUNTS_VOTERS);
     struct given_region *regions = arena_alloc(arena_of(it), (network->region_count + (size_t)1) * sizeof *regions);
     const uint32_t filled = listed > 0 ? (uint32_t)listed : FAIR_NODES;
@@ -87,7 +87,11 @@ static void describe_system(struct writer *it) {
     }
     const bool only_names_regions = all->region_count == listed;
     count_place(network, cJSON_GetStringValue(placement), all->nodes, regions, &all->region_count);
-    const cJSON *clients = json_get(designs_next_workload(root, NULL), "clients");
+    const cJSON *load = designs_next_workload(root, NULL);
+    while (load != NULL && designs_target_of(root, load) != it->system) {
+        load = designs_next_workload(root, load);
+    }
+    const cJSON *clients = json_get(load, "clients");
     if (placement == NULL && is_target && cJSON_IsObject(clients)) {
         for (const cJSON *place = clients->child; place != NULL; place = place->next) {
             count_place(network, place->string, 0, regions, &all->region_count);

@@ -3,6 +3,7 @@
 #include "sim/base/memory.h"
 #include "sim/scenario/read/reader.h"
 #include "sim/scenario/read/spelling.h"
+#include "sim/scenario/upgrade.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -22,11 +23,15 @@ static bool is_name(const char *name, const char *key, size_t length) {
     return name != NULL && name[0] == key[0] && strlen(name) == length && strncmp(name, key, length) == 0;
 }
 
-/* The field that has this name or alias; NULL if there is none. */
+/* The field that has this name, or once had it; NULL if there is none. */
 static const struct field *find_key(struct part part, const char *key, size_t length) {
+    const char *renamed = part.type != NULL ? upgrade_key(part.type->name, key, length) : NULL;
+    if (renamed != NULL) {
+        return find_key(part, renamed, strlen(renamed));
+    }
     for (const struct object_type *type = part.is_map ? NULL : part.type; type != NULL; type = type->also) {
         for (const struct field *field = type->fields; field->name != NULL; field++) {
-            if (is_name(field->name, key, length) || is_name(field->alias, key, length)) {
+            if (is_name(field->name, key, length)) {
                 return field;
             }
         }

@@ -1,5 +1,5 @@
-/* Alternative names of keys: the column `alias` of struct field. Aliases are replaced while a scenario is read. So all
- * later steps see only released names, and so do the scenario's hash and its stored text. */
+/* Replaces the old names of keys (upgrade.h) while a scenario is read. So all later steps see only today's names, and
+ * so do the scenario's hash and its stored text. */
 #ifndef SIM_SCENARIO_READ_ALIAS_H
 #define SIM_SCENARIO_READ_ALIAS_H
 
@@ -10,7 +10,7 @@
  * given by both of its names. */
 void alias_replace_keys(struct source *source, cJSON *tree);
 
-/* Rewrites "workload.extra_operations=VALUE" as "workload.besides=VALUE"; "=VALUE" is optional. */
+/* Rewrites "workload.besides=VALUE" as "workload.extra_operations=VALUE"; "=VALUE" is optional. */
 void alias_replace_in_path(const char *setting, struct text *out);
 
 #endif

@@ -1,5 +1,6 @@
-/* Which systems hold the "existing_keys" that a workload states: its target, and the systems to which that passes its
- * requests. A feed's old posts are in its store of posts. Copies between nodes count this data, and so do restarts. */
+/* Which systems hold the "existing_keys" of a workload: its target, and the systems to which that passes its
+ * requests. A feed's old posts are in its store of posts. Copies between nodes count this data, and so do restarts.
+ * Without times, its size means nothing. So a script has the steps of such copies only if it states the key. */
 #include "sim/machine/cluster.h"
 #include "sim/scenario/designs.h"
 #include "sim/scenario/read/reader.h"
@@ -90,7 +91,7 @@ void existing_data_fill(struct reader *reader) {
             give_old_posts(reader, workload);
         } else if (workload->kind == WORKLOAD_QUEUE || workload->kind == WORKLOAD_LOG) {
             warn_of_old_messages(reader, item, workload);
-        } else if (json_get(item, "existing_keys") != NULL) {
+        } else if (workload->existing_keys > 0 && (!reader->is_untimed || json_get(item, "existing_keys") != NULL)) {
             const struct data_range range = {workload->keys.first, workload->existing_keys, workload->value_bytes,
                                              false};
             give_data(reader, workload->target, range, 1, reader_alloc(reader, scenario->system_count, sizeof(bool)));

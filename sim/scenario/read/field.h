@@ -48,8 +48,6 @@ typedef const char *field_row(uint32_t index, const char **meaning);
 
 struct field {
     const char *name;
-    /* For optional keys: a better name that was added later, and is accepted wherever `name` is (alias.h). */
-    const char *alias;
     enum field_type type;
     size_t offset;
     /* The allowed range of a number, with durations in seconds. If both are 0, the type's full range is allowed. If

@@ -45,7 +45,7 @@ static bool is_of_other_file(const struct reader *reader, const cJSON *item) {
 
 /* The defaults give a sync to any system, and a stored scenario states them all. */
 static bool is_usual_sync(const struct reader *reader, const cJSON *item) {
-    cJSON *usual = cJSON_Parse(reader->scenario->version.disk_sync);
+    cJSON *usual = cJSON_Parse(reader->scenario->defaults.disk_sync);
     const bool is_usual = text_is_same(item->string, "sync") && cJSON_Compare(item, usual, true);
     cJSON_Delete(usual);
     return is_usual;

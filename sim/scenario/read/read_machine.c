@@ -1,6 +1,8 @@
 /* The key "machine", and what it fills in for each system. A system's own keys come first. */
 #include "sim/scenario/read/reader.h"
 
+#include "sim/scenario/designs.h"
+
 #define COST(key, of)                                                                                                  \
     {                                                                                                                  \
         .name = #key, .type = FIELD_DURATION, .offset = offsetof(struct machine_config, costs.key), .low = 0,          \
@@ -27,10 +29,11 @@ static const struct field machine_fields[] = {
     COST(kilobyte, "each 1,000 bytes of its log, likewise. Default: 7.5us"),
     {.name = NULL}};
 
-const struct object_type machine_type = {.name = "machine",
-                                         .what = "\"typical\", or an object of what differs, such as {\"cores\": 4}",
-                                         .fields = machine_fields,
-                                         .short_schema = "{\"enum\": [\"typical\"]}"};
+const struct object_type machine_type = {
+    .name = "machine",
+    .what = "\"typical\", \"ideal\", or an object of what differs, such as {\"cores\": 4}",
+    .fields = machine_fields,
+    .short_schema = "{\"enum\": [\"typical\", \"ideal\"]}"};
 
 bool read_machine(struct reader *reader, const struct field *field, const cJSON *item, void *to) {
     struct machine_config *machine = to;
@@ -39,11 +42,29 @@ bool read_machine(struct reader *reader, const struct field *field, const cJSON 
     if (cJSON_IsString(item) && text_is_same(item->valuestring, "typical")) {
         return true;
     }
+    if (cJSON_IsString(item) && text_is_same(item->valuestring, "ideal")) {
+        *machine = (struct machine_config){.is_ideal = true};
+        return true;
+    }
     reader_object(reader, field->object, item, machine);
     machine->has_own_cores = json_get(item, "cores") != NULL;
     machine->has_own_port = json_get(item, "bandwidth") != NULL;
     machine->has_own_costs = cJSON_GetArraySize(item) > machine->has_own_cores + machine->has_own_port;
     return reader->source->problems.count == before;
+}
+
+void machine_choose(struct reader *reader) {
+    struct scenario *scenario = reader->scenario;
+    cJSON *root = reader->source->tree;
+    if (json_get(root, "machine") != NULL) {
+        return;
+    }
+    if (scenario->defaults.has_ideal_machine) {
+        scenario->machine = (struct machine_config){.is_ideal = true, .is_assumed = true};
+        return;
+    }
+    scenario->machine = reader->is_untimed ? (struct machine_config){.is_ideal = true} : typical_machine;
+    designs_add(root, "machine", cJSON_CreateString(reader->is_untimed ? "ideal" : "typical"));
 }
 
 static void fill_feed_store(struct system_config *store) {
@@ -62,7 +83,7 @@ static void fill_feed_store(struct system_config *store) {
 void machine_fill(struct reader *reader) {
     const struct scenario *scenario = reader->scenario;
     const struct machine_config *machine = &scenario->machine;
-    if (!machine->is_stated) {
+    if (machine->is_ideal) {
         return;
     }
     const bool fills_ports = machine->has_own_port || scenario->network.base.bits_per_second == 0;

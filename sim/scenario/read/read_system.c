@@ -655,7 +655,7 @@ static void read_system(struct reader *reader, const cJSON *item, struct system_
     if (!cJSON_IsObject(item)) {
         return;
     }
-    if (scenario->machine.is_stated && json_get(item, "cores") == NULL) {
+    if (!scenario->machine.is_ideal && json_get(item, "cores") == NULL) {
         system->cores = scenario->machine.cores;
     }
     read_model(reader, item, system);
@@ -704,7 +704,7 @@ void read_placement_counts(struct reader *reader) {
     const cJSON *systems = json_get(reader->source->tree, "systems");
     for (cJSON *system = cJSON_IsObject(systems) ? systems->child : NULL; system != NULL; system = system->next) {
         struct text refusal = {0};
-        const cJSON *wrong = placement_write_out(system, &refusal);
+        const cJSON *wrong = placement_write_out(reader->source->tree, system, &refusal);
         if (wrong != NULL) {
             const size_t mark = reader_enter(reader, "systems");
             reader_enter(reader, system->string);

@@ -68,7 +68,7 @@ static const cJSON *find_renamed(const cJSON *tree, const struct renamed_key *ke
     return found;
 }
 
-/* The tree has the released name of each key, but its author may have written an alias. */
+/* The tree has today's name of each key, but its author may have written an old one. */
 static const char *with_written_keys(struct reader *reader, const cJSON *at, const char *path) {
     struct source *source = reader->source;
     for (uint32_t i = 0; at != NULL && i < source->renamed_count; i++) {
@@ -198,7 +198,7 @@ static size_t count_names(const struct object_type *type) {
     size_t count = 0;
     for (; type != NULL; type = type->also) {
         for (const struct field *field = type->fields; field->name != NULL; field++) {
-            count += field->alias != NULL ? 2 : 1;
+            count++;
         }
     }
     return count;
@@ -329,9 +329,6 @@ static bool check_keys(struct reader *reader, const struct object_type *type, co
         for (const struct object_type *part = type; part != NULL; part = part->also) {
             for (const struct field *field = part->fields; field->name != NULL; field++) {
                 names[at++] = field->name;
-                if (field->alias != NULL) {
-                    names[at++] = field->alias;
-                }
             }
         }
         is_good = reader_fail_unknown(reader, child, true, "key", child->string, names, count);

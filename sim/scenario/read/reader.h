@@ -21,6 +21,7 @@ struct reader {
     const struct system_config *system; /* the one whose parameters are being read */
     struct design_reader *design;       /* NULL: no system is a service */
     /* Set while a challenge's options are tested; the rest of the scenario is valid and unchanged. */
+    bool is_untimed; /* as in struct scenario_options, or the scenario has steps */
     bool tries_options;
     bool takes_any_place;    /* no list limits the regions, so an unknown one may be a misspelt cloud region or city */
     bool lacks_regions;      /* their list or table was refused, so an unknown one is no further problem */
@@ -143,6 +144,7 @@ uint64_t reader_abilities(const struct model *model);
 const char *reader_ability_name(uint32_t ability); /* as in "the model has no operation NAME"; NULL: there is none */
 void read_links(struct reader *reader, const cJSON *network);
 bool read_machine(struct reader *reader, const struct field *field, const cJSON *item, void *to);
+void machine_choose(struct reader *reader);     /* for a file that states none; call it once its defaults are read */
 void machine_fill(struct reader *reader);       /* ports and costs */
 void transport_fill(struct reader *reader);     /* gives products their transport, once the faults are read */
 void existing_data_fill(struct reader *reader); /* gives systems their "existing_keys", once the workloads are read */

@@ -2,6 +2,7 @@
 
 #include "sim/scenario/derive.h"
 #include "sim/scenario/script/script.h"
+#include "sim/scenario/upgrade.h"
 
 #include <stdlib.h>
 
@@ -148,6 +149,10 @@ bool script_file_load(struct source *source, const char *path, const char *text,
     const bool is_good = split_lines(source, text, length) && check_format(source) && add_base(source, &json) &&
                          source_load(source, path, json.bytes, json.length);
     text_free(&json);
+    const char *named = is_good ? rest_after(&source->script->lines[1], "scenario") : NULL;
+    if (is_good && (named == NULL || named[0] == '{')) { /* a named file means what it means by itself */
+        upgrade_inner_scenario(source->tree);
+    }
     if (is_good && rest_after(&source->script->lines[1], "model") != NULL) {
         move_to_line(source, 0, 0, &source->script->lines[1]);
     }

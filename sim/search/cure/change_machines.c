@@ -183,7 +183,7 @@ static void add_placement(const struct building *building, const uint32_t *sites
         has_new_site = has_new_site || building->sites[sites[i]].is_new;
     }
     change_add_set(arena, &change, arena_format(arena, "systems.%s.placement=[%s]", building->system->name, list));
-    if (nodes != before || !building->scenario->version.fills_systems) { /* a placement with counts implies it */
+    if (nodes != before || !building->scenario->defaults.fills_systems) { /* a placement with counts implies it */
         change_add_set(arena, &change, arena_format(arena, "systems.%s.nodes=%u", building->system->name, nodes));
     }
     if (has_new_site) {

@@ -216,7 +216,7 @@ static void test_by_hunt(struct cure_search *search, struct tried_change *tried,
     hunt_run(&options, result);
     tried->hunted_runs = (uint32_t)hunt_clean(result);
     search->runs += CURE_HUNTED_RUNS;
-    if (hunt_has_failed(&options, result)) {
+    if (result->finding_count > 0) {
         tried->judgement = (struct judgement){.effect = CHANGE_FALSE,
                                               .reason = phrase_of("a hunt breaks it with seed %" PRIu64 ": %s",
                                                                   result->findings[0].seed,

@@ -21,7 +21,7 @@ static struct phrase add_name(struct phrase names, const char *name) {
     return phrase_of("%s%s%s", names.text, names.text[0] != '\0' ? ", " : "", name);
 }
 
-/* A cure leaves none of these. In version 1, some are only warnings. */
+/* A cure leaves none of these. */
 static bool is_serious(const struct run_finding *finding) {
     return finding->level < FINDING_WARNING ||
            (finding->level == FINDING_WARNING && finding_kinds[finding->kind].rules_out);
@@ -316,7 +316,7 @@ struct judgement judge_run(const struct cure_goal *goal, const struct change *ch
             continue;
         }
         if (spoils_cure(goal, it)) {
-            return judge_by(it->kind == FINDING_UNDECIDED ? CHANGE_USELESS : CHANGE_FALSE, it);
+            return judge_by(it->level == FINDING_DOUBT ? CHANGE_USELESS : CHANGE_FALSE, it);
         }
         const bool is_new_risk =
             it->kind == FINDING_SINGLE_POINT && findings_find_alike(&goal->account.findings, it) == NULL;

@@ -309,7 +309,7 @@ void cut_add_scenario(const struct cut_plan *plan, const struct shape *shape, co
     json_set_time(root, "duration", is_exact ? result->ended_at : healed_at + plan->limit);
     derive_set_seed(root, plan->scenario->seed);
     if (result->variant.seed != plan->scenario->seed) {
-        cJSON *chance = cJSON_AddObjectToObject(root, "chance");
+        cJSON *chance = cJSON_AddObjectToObject(root, "reseed");
         json_set_time(chance, "from", plan->saved_at);
         derive_set_seed(chance, result->variant.seed);
     }

@@ -10,7 +10,6 @@
 #include "sim/machine/fault/fault_kind.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/guess.h"
-#include "sim/scenario/saved_failure.h"
 #include "sim/search/gameday/used_systems.h"
 #include "sim/search/trial/trial.h"
 
@@ -174,7 +173,7 @@ void recovery_write(const struct scenario *scenario, const struct recovery *reco
         cJSON_AddItemToArray(cJSON_AddArrayToObject(tree, "faults"), new_fault(scenario, one));
         cJSON_AddItemToArray(cJSON_AddArrayToObject(tree, "expect"),
                              new_expectation(scenario, &recovery->goals[one->goal]));
-        saved_failure_mark(tree);
+        derive_mark_failure(tree);
     }
     guesses_keep_unchanged(tree, scenario->resolved);
     json_print(tree, out);

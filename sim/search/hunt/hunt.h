@@ -41,7 +41,6 @@ struct hunt_options {
     uint64_t seed_first, seed_last;
     double seconds; /* number of worker processes; 0 means one per core */
     uint32_t jobs;  /* 0: one per core */
-    bool is_strict; /* an unclaimed finding is a failure like any other; otherwise the hunt goes on */
     bool finds_all; /* continues after a failure */
     /* Required number of clean, judged seeds; extra seeds replace those without a verdict. 0 means no extra seeds. */
     uint64_t clean;
@@ -107,9 +106,6 @@ void hunt_run(const struct hunt_options *options, struct hunt_result *result);
 /* Returns why a hunt without findings proves nothing: no request succeeded, no run had anything to judge, or no fault
  * had any effect. Returns NULL if it does prove something. */
 const char *hunt_lack(const struct hunt_result *result);
-
-bool hunt_has_failed(const struct hunt_options *options,
-                     const struct hunt_result *result); /* by a finding that counts */
 
 /* Number of runs that did not fail and in which everything was judged. Confidence in untried seeds rests on these. */
 uint64_t hunt_clean(const struct hunt_result *result);

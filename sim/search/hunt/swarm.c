@@ -183,7 +183,7 @@ static void draw_times(struct swarm *swarm) {
 static void make_from_model(struct swarm *swarm) {
     char title[128];
     snprintf(title, sizeof title, "Random faults %" PRIu64 " for %s", swarm->seed, swarm->options->model->name);
-    cJSON_AddNumberToObject(swarm->root, "version", SCENARIO_FIRST_VERSION);
+    cJSON_AddStringToObject(swarm->root, "defaults", DEFAULTS_TEXTBOOK); /* it draws all that matters */
     cJSON_AddStringToObject(swarm->root, "title", title);
     draw_times(swarm);
     json_set_time(swarm->root, "duration", swarm->end);
@@ -293,7 +293,7 @@ static void draw_fault_schedule(struct swarm *swarm, const struct scenario *draf
 /* Nothing that is drawn later depends on single arrivals, and a workload can have hundreds. So a draft has the first.
  */
 static struct scenario *read_draft(const struct swarm *swarm, struct text *errors) {
-    const cJSON *arrivals = json_get(json_get(swarm->root, "workload"), "besides");
+    const cJSON *arrivals = json_get(json_get(swarm->root, "workload"), "extra_operations");
     if (!cJSON_IsArray(arrivals) || arrivals->child == NULL) {
         return read_drawn(swarm, true, errors);
     }

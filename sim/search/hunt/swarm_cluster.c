@@ -339,8 +339,10 @@ static void draw_patience(const struct swarm *swarm, cJSON *disk) {
 /* Whether the model's defaults fit a single node. */
 static bool try_alone(const struct swarm *swarm, const struct model *model) {
     struct text text = {0}, errors = {0};
-    text_add(&text, "{\"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"s\": {\"model\": \"%s\", \"nodes\": 1}}}",
-             model->name);
+    text_add(
+        &text,
+        "{\"defaults\": \"textbook\", \"duration\": \"1s\", \"systems\": {\"s\": {\"model\": \"%s\", \"nodes\": 1}}}",
+        model->name);
     struct scenario *alone =
         scenario_parse(text.bytes, text.length, "alone.json",
                        &(struct scenario_options){.models = swarm->options->models, .is_draft = true}, &errors);

@@ -202,7 +202,7 @@ static void harm_outsiders(struct core *core) {
 /* ---- Clients ---- */
 
 static void stop_workload_at(cJSON *workload, sim_time until) {
-    cJSON *besides = cJSON_GetObjectItemCaseSensitive(workload, "besides");
+    cJSON *besides = cJSON_GetObjectItemCaseSensitive(workload, "extra_operations");
     for (int i = cJSON_GetArraySize(besides); i-- > 0;) {
         const cJSON *item = cJSON_GetArrayItem(besides, i);
         sim_time at = 0;
@@ -212,7 +212,7 @@ static void stop_workload_at(cJSON *workload, sim_time until) {
         }
     }
     if (besides != NULL && besides->child == NULL) {
-        cJSON_DeleteItemFromObjectCaseSensitive(workload, "besides");
+        cJSON_DeleteItemFromObjectCaseSensitive(workload, "extra_operations");
     }
     json_set_time(workload, "until", until);
 }
@@ -248,7 +248,7 @@ static void add_patient_clients(const struct core *core, sim_time until) {
     }
     cJSON *patient = cJSON_Duplicate(derive_workload(root, 0), true);
     cJSON_AddItemToObject(cJSON_GetObjectItemCaseSensitive(root, "workloads"), "patient", patient);
-    cJSON_DeleteItemFromObjectCaseSensitive(patient, "besides");
+    cJSON_DeleteItemFromObjectCaseSensitive(patient, "extra_operations");
     cJSON_DeleteItemFromObjectCaseSensitive(patient, "arrivals");
     cJSON_ReplaceItemInObjectCaseSensitive(patient, "clients", cJSON_CreateNumber(3));
     cJSON *closed = cJSON_AddObjectToObject(cJSON_AddObjectToObject(patient, "arrivals"), "closed");

@@ -42,7 +42,7 @@ static void add_rushes(struct swarm *swarm, cJSON *workload) {
             SWARM_FAULTS_BEGIN + (sim_time)draw_below(&draw, (uint64_t)(swarm->faults_end - SWARM_FAULTS_BEGIN));
     }
     sort_integers(moments, (size_t)rushes);
-    cJSON *besides = cJSON_AddArrayToObject(workload, "besides");
+    cJSON *besides = cJSON_AddArrayToObject(workload, "extra_operations");
     for (int64_t rush = 0; rush < rushes; rush++) {
         char text[32];
         snprintf(text, sizeof text, "%lldms", (long long)(moments[rush] / SIM_MILLISECOND));
@@ -176,7 +176,8 @@ static void spread_over_keys(const struct swarm *swarm, double rate, cJSON *work
         return;
     }
     double share = 1 - (reads != NULL ? reads->valuedouble : 0);
-    double operations = rate * (double)swarm->faults_end / 1e9 + cJSON_GetArraySize(json_get(workload, "besides"));
+    double operations =
+        rate * (double)swarm->faults_end / 1e9 + cJSON_GetArraySize(json_get(workload, "extra_operations"));
     double needed = (double)(int64_t)(share * operations / most_per_key);
     if (needed > json_get(keys->child, "count")->valuedouble) {
         cJSON *spread = cJSON_CreateObject();

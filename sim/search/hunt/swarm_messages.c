@@ -59,11 +59,11 @@ bool swarm_draw_messages(const struct swarm *swarm, cJSON *workload) {
     cJSON_AddNumberToObject(keys, "count", (double)draw_between(&draw, 1, 8));
     json_set_time(workload, "work", swarm_time(&draw, 0.1 * swarm->scale, 5 * swarm->scale));
     if (swarm_chance(&draw, 0.4)) {
-        cJSON *lives = cJSON_AddObjectToObject(cJSON_AddObjectToObject(workload, "lives"), "exponential");
+        cJSON *lives = cJSON_AddObjectToObject(cJSON_AddObjectToObject(workload, "time_to_crash"), "exponential");
         /* Stuck messages only show after a minute without a crash. */
         double shortest = swarm_is_patient(swarm) ? 20000 : 500 * swarm->scale;
         json_set_time(lives, "mean", swarm_time(&draw, shortest, 10 * shortest));
-        json_set_time(workload, "absence", swarm_time(&draw, 10 * swarm->scale, 2000 * swarm->scale));
+        json_set_time(workload, "downtime", swarm_time(&draw, 10 * swarm->scale, 2000 * swarm->scale));
     }
     draw_transactions(swarm, workload);
     return true;

@@ -69,9 +69,9 @@ void sequence_aim_clients(struct sequence *sequence, const struct sequence_rhyth
     cJSON_DeleteItemFromObjectCaseSensitive(workload, "retries");
     json_set_time(workload, "deadline", (sim_time)swarm_round(3e9 * sequence->swarm->scale));
     cJSON_DeleteItemFromObjectCaseSensitive(workload, "arrivals");
-    cJSON_DeleteItemFromObjectCaseSensitive(workload, "besides");
+    cJSON_DeleteItemFromObjectCaseSensitive(workload, "extra_operations");
     cJSON_AddStringToObject(cJSON_AddObjectToObject(workload, "arrivals"), "poisson", "2/s");
-    cJSON *besides = cJSON_AddArrayToObject(workload, "besides");
+    cJSON *besides = cJSON_AddArrayToObject(workload, "extra_operations");
     for (size_t i = 0; i < count; i++) {
         char text[40];
         units_write_duration(text, sizeof text, times[i] / SIM_MICROSECOND * SIM_MICROSECOND);

@@ -69,7 +69,7 @@ static void take_systems(struct swarm *swarm, const cJSON *expected) {
     const cJSON *item;
     cJSON_ArrayForEach(item, json_get(swarm->root, "systems")) {
         cJSON *whole = cJSON_Duplicate(item, true);
-        like_write_out_in(swarm->root, whole);
+        like_write_out(whole);
         const cJSON *model = json_get(whole, "model"), *nodes = json_get(whole, "nodes");
         if (swarm->system_count < SWARM_MOST_SYSTEMS && cJSON_IsString(model)) {
             const struct model *found = find_model(swarm->options->models, model->valuestring);

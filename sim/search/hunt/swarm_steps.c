@@ -58,7 +58,7 @@ static sim_time draw_unit_of_time(const struct swarm *swarm, struct draw *draw) 
     for (uint32_t i = 0; i < swarm->system_count; i++) {
         cJSON *system = cJSON_Duplicate(json_get(json_get(swarm->root, "systems"), swarm->systems[i].name), true);
         bool is_hunted = i == 0 || swarm->options->model == NULL;
-        like_write_out_in(swarm->root, system);
+        like_write_out(system);
         offer_parameters(&choice, swarm->systems[i].model, json_get(system, "params"), is_hunted);
         offer(&choice, json_get(system, "disk"), is_hunted ? 3 : 1);
         offer(&choice, json_get(system, "uses"), 1);

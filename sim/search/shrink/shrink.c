@@ -12,7 +12,6 @@
 #include "sim/scenario/guess.h"
 #include "sim/scenario/places/placement.h"
 #include "sim/scenario/real_server.h"
-#include "sim/scenario/saved_failure.h"
 #include "sim/search/shrink/shrink_internal.h"
 #include "sim/search/trial/additions.h"
 #include "sim/search/trial/pin_faults.h"
@@ -463,7 +462,7 @@ void shrink_scenario(const struct scenario *scenario, const struct shrink_option
         if (figure_find(scenario->answer) != NULL) { /* what its figures name may be gone */
             cJSON_DeleteItemFromObjectCaseSensitive(shrink.best, "answer");
         }
-        saved_failure_mark(shrink.best);
+        derive_mark_failure(shrink.best);
         json_print(shrink.best, &result->scenario);
         text_add(&result->scenario, "\n");
     }

@@ -16,7 +16,7 @@ static cJSON *find_arrivals(cJSON *root) {
 }
 
 static cJSON *find_besides(cJSON *root) {
-    return cJSON_GetObjectItemCaseSensitive(find_workload(root), "besides");
+    return cJSON_GetObjectItemCaseSensitive(find_workload(root), "extra_operations");
 }
 
 static bool try_all_without(struct shrink *shrink) {
@@ -51,7 +51,7 @@ static bool try_fewer_clients(struct shrink *shrink) {
 
 static bool try_without_parts(struct shrink *shrink) {
     static const char *const parts[] = {"retries",    "deadline", "route", "mix",
-                                        "value_size", "until",    "from",  "besides"};
+                                        "value_size", "until",    "from",  "extra_operations"};
     bool is_smaller = false;
     for (size_t i = 0; i < sizeof parts / sizeof parts[0] && !shrink->is_over; i++) {
         bool stays = shrink->keeps_quiet_period && strcmp(parts[i], "until") == 0;

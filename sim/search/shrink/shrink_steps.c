@@ -243,14 +243,23 @@ static bool shrink_system(struct shrink *shrink, int system) {
     return try_constant(shrink, find_disk, system, "sync") || is_smaller;
 }
 
+static bool try_ideal_machine(struct shrink *shrink) {
+    const cJSON *machine = get(shrink->best, "machine");
+    if (machine == NULL || (cJSON_IsString(machine) && text_is_same(machine->valuestring, "ideal"))) {
+        return false;
+    }
+    cJSON *candidate = shrink_copy(shrink);
+    cJSON_ReplaceItemInObjectCaseSensitive(candidate, "machine", cJSON_CreateString("ideal"));
+    return shrink_try(shrink, candidate);
+}
+
 bool shrink_machines(struct shrink *shrink) {
-    cJSON *ideal = shrink_copy(shrink);
-    bool is_smaller = try_without_member(shrink, ideal, ideal, "machine");
+    bool is_smaller = try_ideal_machine(shrink);
     for (int i = 0; i < cJSON_GetArraySize(get(shrink->best, "systems")); i++) {
         is_smaller = shrink_system(shrink, i) || is_smaller;
     }
     cJSON *candidate = shrink_copy(shrink);
-    is_smaller = try_without_member(shrink, candidate, candidate, "chance") || is_smaller;
+    is_smaller = try_without_member(shrink, candidate, candidate, "reseed") || is_smaller;
     candidate = shrink_copy(shrink);
     return try_without_member(shrink, candidate, candidate, "tie_salt") || is_smaller;
 }

@@ -8,7 +8,6 @@
 #include "sim/run/script/pending.h"
 #include "sim/run/script/player.h"
 #include "sim/scenario/derive.h"
-#include "sim/scenario/saved_failure.h"
 
 #include <stdlib.h>
 
@@ -66,7 +65,7 @@ static void add_plain_workload(const cJSON *workload, const struct workload_conf
 
 cJSON *replay_tree_of(const struct scenario *scenario) {
     cJSON *given = derive_tree(scenario), *tree = cJSON_CreateObject();
-    copy_members(given, "version inputs revision", tree);
+    copy_members(given, "defaults inputs", tree);
     derive_set_seed(tree, scenario->seed);
     cJSON_AddStringToObject(cJSON_AddObjectToObject(tree, "network"), "latency", SHORT_DELAY);
     cJSON *systems = cJSON_AddObjectToObject(tree, "systems");
@@ -76,7 +75,7 @@ cJSON *replay_tree_of(const struct scenario *scenario) {
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
         add_plain_workload(derive_workload(given, i), &scenario->workloads[i], tree);
     }
-    saved_failure_mark(tree);
+    derive_mark_failure(tree);
     cJSON_Delete(given);
     return tree;
 }

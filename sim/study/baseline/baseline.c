@@ -1,16 +1,14 @@
 #include "sim/study/baseline/baseline_internal.h"
 
-#include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/measure/direction.h"
 #include "sim/measure/metric.h"
-#include "sim/scenario/corrections.h"
 #include "sim/scenario/designs.h"
-#include "sim/scenario/version.h"
+#include "sim/scenario/results.h"
+#include "sim/scenario/upgrade.h"
 #include "sim/statistics/statistics.h"
 #include "sim/study/baseline/baseline_judge.h"
 #include "sim/study/sweep/points.h"
-#include "sim/study/sweep/released_scenarios.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -34,15 +32,24 @@ static const char *text_of(const cJSON *object, const char *key) {
     return text != NULL ? text : "";
 }
 
-/* Released versions wrote a different hash, which covered the whole text, including the title. */
-static bool is_same_scenario(const char *kept, struct store *store) {
-    uint64_t hash = strtoull(kept, NULL, 16), today = strtoull(store_provenance(store, "scenario_hash"), NULL, 16);
-    return hash == today || hash == hash_text(store_provenance(store, "scenario_text")) ||
-           released_scenario_hash(hash) == today;
+static bool has_hash(const cJSON *kept, const char *key, uint64_t hash) {
+    return json_get(kept, key) != NULL && strtoull(text_of(kept, key), NULL, 16) == hash;
 }
 
-bool baseline_is_changed(const cJSON *kept, struct store *store) {
-    return !is_same_scenario(text_of(kept, "hash"), store);
+static bool is_same_scenario(const cJSON *kept, struct store *store) {
+    return has_hash(kept, "hash", strtoull(store_provenance(store, "scenario_hash"), NULL, 16));
+}
+
+bool baseline_has_other_rules(const struct baseline *baseline) {
+    return upgrade_results_of(baseline->stored.tree) != RESULTS_NUMBER;
+}
+
+/* "hash" also covers the defaults and the files of measurements. Other rules fill in other defaults, so then only the
+ * scenario as it was written can tell. */
+bool baseline_is_changed(const struct baseline *baseline, const cJSON *kept, struct store *store,
+                         const struct scenario *scenario) {
+    return !is_same_scenario(kept, store) &&
+           !(baseline_has_other_rules(baseline) && has_hash(kept, "written_hash", scenario->written_hash));
 }
 
 /* Returns the part of the name that follows its path; NULL: there is no such file. */
@@ -72,7 +79,7 @@ const cJSON *baseline_find_kept(const struct baseline *baseline, struct store *s
     }
     free(name);
     for (const cJSON *other = scenarios->child; other != NULL && kept == NULL; other = other->next) {
-        kept = is_same_scenario(text_of(other, "hash"), store) ? other : NULL;
+        kept = is_same_scenario(other, store) ? other : NULL;
     }
     return kept;
 }
@@ -91,22 +98,6 @@ const char *baseline_scenario(const struct baseline *baseline, uint32_t index) {
     return scenario != NULL ? scenario->string : NULL;
 }
 
-static uint32_t version_in(const cJSON *object, const char *key) {
-    const double number = cJSON_GetNumberValue(json_get(object, key));
-    return number >= SCENARIO_FIRST_VERSION && number <= UINT16_MAX ? (uint32_t)number : SCENARIO_FIRST_VERSION;
-}
-
-static uint32_t version_of_store(struct store *store) {
-    cJSON *scenario = cJSON_Parse(store_provenance(store, "scenario_text"));
-    const uint32_t version = version_in(scenario, "version");
-    cJSON_Delete(scenario);
-    return version;
-}
-
-static uint32_t revision_of_store(struct store *store) {
-    return corrections_revision_of_text(store_provenance(store, "scenario_text"));
-}
-
 /* ---- Writing ---- */
 
 void baseline_begin(struct json_writer *json, const char *version, const char *commit, uint64_t first, uint64_t last) {
@@ -114,7 +105,7 @@ void baseline_begin(struct json_writer *json, const char *version, const char *c
     json_put_count(json, "schema", BASELINE_FORMAT);
     json_put_string(json, "version", version);
     json_put_string(json, "commit", commit);
-    json_put_count(json, "design_defaults", corrections_newest()); /* the released name of the revision */
+    json_put_count(json, "results", RESULTS_NUMBER);
     json_put_bool(json, "by_region", true);
     json_begin_array(
         json,
@@ -208,8 +199,7 @@ bool baseline_add(struct json_writer *json, struct store *store, const struct sc
     json_begin_object_lines(json, name);
     free(name);
     json_put_string(json, "hash", store_provenance(store, "scenario_hash"));
-    json_put_count(json, "scenario_version", version_of_store(store));
-    json_put_count(json, "revision", revision_of_store(store));
+    json_put_string(json, "written_hash", phrase_of("%016" PRIx64, scenario->written_hash).text);
     baseline_put_scope(json, scenario);
     bool is_good = write_traces(json, "traces", store, error) && write_summary(json, store, error);
     json_begin_object_lines(json, "metrics");
@@ -294,14 +284,6 @@ static void compare_exactly(struct baseline_result *result, const char *metric, 
         baseline_add_finding(result, BASELINE_DIFFERS, metric, window, statistics_mean(old->items, old->count),
                              statistics_mean(new->items, new->count));
     }
-}
-
-uint32_t baseline_revision(const struct baseline *baseline) {
-    const double revision = cJSON_GetNumberValue(json_get(baseline->stored.tree, "design_defaults"));
-    if (revision >= corrections_newest()) {
-        return corrections_newest();
-    }
-    return revision >= 1 ? (uint32_t)revision : 1;
 }
 
 /* ---- Compared metrics ---- */
@@ -468,14 +450,14 @@ bool baseline_compare(const struct baseline *baseline, struct store *store, cons
     *result = (struct baseline_result){0};
     const cJSON *kept = baseline_find_kept(baseline, store);
     result->is_known = kept != NULL;
-    result->is_changed = result->is_known && baseline_is_changed(kept, store);
+    result->is_changed = scope->is_changed;
     if (!result->is_known) {
         return true;
     }
     result->kept_as = kept->string;
-    result->kept_version = version_in(kept, "scenario_version");
-    result->version = version_of_store(store);
-    result->is_exact = !result->is_changed && corrections_revision_of(kept) == revision_of_store(store) &&
+    result->has_other_rules = baseline_has_other_rules(baseline);
+    result->knows_changes = !result->has_other_rules || json_get(kept, "written_hash") != NULL;
+    result->is_exact = !result->is_changed && !result->has_other_rules &&
                        strcmp(text_of(baseline->stored.tree, "version"), store_provenance(store, "version")) == 0 &&
                        strcmp(text_of(baseline->stored.tree, "commit"), store_provenance(store, "commit")) == 0;
     const cJSON *metrics = json_get(kept, "metrics");
@@ -528,13 +510,6 @@ bool baseline_compare(const struct baseline *baseline, struct store *store, cons
     return is_good;
 }
 
-/* Whether the runs give the old label if the design's settings are left aside, as they once were. */
-static bool was_measured(struct pacelc_evidence evidence, const char *old) {
-    evidence.lax_runs = 0;
-    const struct pacelc_verdict measured = pacelc_judge(&evidence);
-    return strcmp(measured.label, old) == 0;
-}
-
 bool baseline_compare_labels(const struct baseline *baseline, struct store *store, struct baseline_labels *changed,
                              struct text *error) {
     const cJSON *kept = json_get(baseline_find_kept(baseline, store), "labels");
@@ -551,8 +526,6 @@ bool baseline_compare_labels(const struct baseline *baseline, struct store *stor
             struct baseline_label *label = &changed->items[changed->count++];
             *label = (struct baseline_label){.system = old->string, .was = old->valuestring};
             snprintf(label->is, sizeof label->is, "%s", now.label);
-            label->is_corrected = baseline_revision(baseline) < correction_revision("lax-label") &&
-                                  was_measured(points->labels[i].evidence, label->was);
         }
     }
     points_free(points, count);

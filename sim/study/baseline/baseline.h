@@ -8,7 +8,7 @@
 #define SIM_STUDY_BASELINE_BASELINE_H
 
 #include "sim/format/json_write.h"
-#include "sim/scenario/corrections.h"
+#include "sim/scenario/scenario.h"
 #include "sim/study/baseline/baseline_scope.h"
 #include "sim/study/sweep/store.h"
 
@@ -41,18 +41,18 @@ struct baseline_finding {
 struct baseline_result {
     struct baseline_finding *findings;
     uint32_t finding_count;
-    uint64_t compared;               /* number of values compared */
-    bool is_exact;                   /* same version and commit: all results had to be equal */
-    bool is_known;                   /* the baseline has this scenario */
-    const char *kept_as;             /* under this name, which lasts as long as the baseline */
-    bool lacks_regions;              /* it was saved without the figures by region that this scenario has */
-    bool lacks_losses;               /* writes are lost, and it was saved without the losses that later writes hide */
-    bool is_changed;                 /* the scenario itself has changed */
-    bool lacks_stops;                /* it was saved without the table of service and the warnings */
-    struct correction_set corrected; /* those that excuse figures; baseline_excuse sets it */
-    bool is_blind;                   /* the baseline has too few seeds to tell a change from randomness */
-    uint32_t version, kept_version;  /* of the scenario: now, and when the baseline was saved */
-    uint64_t wanted;                 /* number of seeds of this version needed for a verdict; 0: there is a verdict */
+    uint64_t compared;    /* number of values compared */
+    bool is_exact;        /* same version and commit: all results had to be equal */
+    bool is_known;        /* the baseline has this scenario */
+    const char *kept_as;  /* under this name, which lasts as long as the baseline */
+    bool lacks_regions;   /* it was saved without the figures by region that this scenario has */
+    bool lacks_losses;    /* writes are lost, and it was saved without the losses that later writes hide */
+    bool is_changed;      /* the scenario itself has changed */
+    bool lacks_stops;     /* it was saved without the table of service and the warnings */
+    bool is_blind;        /* the baseline has too few seeds to tell a change from randomness */
+    bool has_other_rules; /* other rules than today's have made its figures (results.h) */
+    bool knows_changes;   /* false: it cannot tell these from an edit, so `is_changed` means "perhaps" */
+    uint64_t wanted;      /* number of seeds of this version needed for a verdict; 0: there is a verdict */
 };
 
 /* A baseline as it was read; opaque JSON. */
@@ -65,7 +65,7 @@ uint64_t baseline_seed_count(const struct baseline *baseline, struct store *stor
 const char *baseline_scenario(const struct baseline *baseline, uint32_t index); /* its name; NULL after the last */
 /* Whether it has the expectations of the scenario with this name. Only then does that scenario's absence count. */
 bool baseline_guards_tests(const struct baseline *baseline, const char *name);
-uint32_t baseline_revision(const struct baseline *baseline); /* of the table of corrections, when it was saved */
+bool baseline_has_other_rules(const struct baseline *baseline);
 
 /* Chooses what to compare between different versions: these metrics in all windows, or, if none are given, what clients
  * notice, in each period and region, the time without a leader, and the messages for each operation. `scenarios` is the
@@ -92,19 +92,11 @@ bool baseline_compare(const struct baseline *baseline, struct store *store, cons
                       double band, struct baseline_result *result, struct text *error);
 void baseline_free_result(struct baseline_result *result);
 
-/* `mechanisms` are the corrections that have touched the scenario since the baseline was saved, and that nothing
- * undoes. They excuse the figures that they can change, unless the user has changed the scenario too. */
-void baseline_excuse(struct baseline_result *result, const struct correction_set *mechanisms);
-bool baseline_can_change(const struct correction *row, const struct baseline_finding *finding);
-bool baseline_is_excused(const struct baseline_result *result, const struct baseline_finding *finding);
-bool baseline_excuses_labels(const struct baseline_result *result);
-
 /* PACELC labels that have changed. Their texts last as long as the baseline; free() `items`. */
 struct baseline_labels {
     struct baseline_label {
         const char *system, *was;
         char is[8];
-        bool is_corrected; /* only the rule for labels has changed, so it is no failure */
     } * items;
     uint32_t count;
 };

@@ -22,7 +22,8 @@ void baseline_add_finding(struct baseline_result *result, enum baseline_change c
 
 /* The entry of the store's scenario: by its name, its file, or else its content. NULL: the baseline has none. */
 const cJSON *baseline_find_kept(const struct baseline *baseline, struct store *store);
-bool baseline_is_changed(const cJSON *kept, struct store *store);
+bool baseline_is_changed(const struct baseline *baseline, const cJSON *kept, struct store *store,
+                         const struct scenario *scenario);
 
 /* ---- baseline_scope.c and baseline_guarantees.c ---- */
 

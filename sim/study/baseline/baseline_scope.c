@@ -2,7 +2,6 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
-#include "sim/scenario/corrections.h"
 #include "sim/study/baseline/baseline_internal.h"
 #include "sim/study/sweep/record.h"
 
@@ -208,11 +207,9 @@ struct baseline_scope baseline_compare_scope(const struct baseline *baseline, st
     if (kept == NULL) {
         return scope;
     }
-    const bool is_changed = baseline_is_changed(kept, store);
-    if (is_changed || baseline_revision(baseline) == corrections_newest()) { /* a correction may take back a claim */
-        baseline_compare_guarantees(kept, scenario, &scope);
-        baseline_compare_survival(kept, scenario, &scope);
-    }
+    const bool is_changed = scope.is_changed = baseline_is_changed(baseline, kept, store, scenario);
+    baseline_compare_guarantees(kept, scenario, &scope);
+    baseline_compare_survival(kept, scenario, &scope);
     const struct episodes episodes = list_episodes(scenario);
     if (is_changed && scope.is_stored) {
         compare_episodes(json_get(kept, "faults"), &episodes, &scope);

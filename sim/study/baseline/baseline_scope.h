@@ -27,6 +27,7 @@ struct baseline_scope {
     /* After the scenario's name: "no longer survives the loss of any one region"; "": it survives as much. */
     struct phrase survives_less;
     struct phrase survived, survives; /* in the words of a report; "": the baseline lacks that */
+    bool is_changed;                  /* the scenario differs from the saved one, or may do so */
     bool is_stored;                   /* false for an older baseline, whose windows tell what is dropped */
     bool has_other_periods;           /* the numbers of the periods in the table of service may have shifted */
 };

@@ -154,7 +154,20 @@ uint64_t best_ruled_out(const struct choice *choice) {
     return designs;
 }
 
+bool best_lacks_celebrities(const struct choice *choice) {
+    for (const struct choice_row *row = choice->rows; row < choice->rows + choice->row_count; row++) {
+        const bool has_posts = row->runs > 0 && fan_out_is_known(&row->fan_out) && !isnan(row->fan_out.writes);
+        if (has_posts && row->feed.celebrities > 0 && row->fan_out.groups[FAN_OUT_CELEBRITIES].posts == 0) {
+            return choice->row_count > 1;
+        }
+    }
+    return false;
+}
+
 bool best_is_unknown(const struct choice *choice, uint32_t period) {
+    if (best_lacks_celebrities(choice)) {
+        return true;
+    }
     for (const struct choice_row *row = choice->rows; row < choice->rows + choice->row_count; row++) {
         if (choice->periods[period].late_s > 0 && row->periods[period].has_touched) {
             return true;

@@ -47,4 +47,7 @@ const char *choice_bare_name(const struct choice *choice, uint32_t row);
 /* No design is listed for its service, but one would be if each region had sent a request. */
 bool best_lacks_evidence(const struct choice *choice, uint32_t period);
 
+/* Whether feeds are compared without a post by one of their celebrities. That is where they differ most. */
+bool best_lacks_celebrities(const struct choice *choice);
+
 #endif

@@ -117,8 +117,8 @@ static const struct member of_row[] = {
 };
 
 static const char *const fact_names[FACTS_OF_DESIGN] = {
-    "version",   "nodes",   "leader",  "other_systems", "written_settings", "filled_settings", "differences",
-    "elections", "timeout", "clients", "keys",          "round_trips",      "machine",         "transport"};
+    "nodes",   "leader",  "other_systems", "written_settings", "filled_settings", "differences", "elections",
+    "timeout", "clients", "keys",          "round_trips",      "machine",         "transport"};
 
 /* The member "fan_out" of a feed's row. */
 static const struct member of_fan_out[] = {

@@ -113,9 +113,6 @@ static struct phrase qualify(const struct choice *choice, uint64_t winners) {
     if (isnan(row->fan_out.writes)) {
         return phrase_of(", but nobody has posted");
     }
-    if (row->feed.celebrities > 0 && row->fan_out.groups[FAN_OUT_CELEBRITIES].posts == 0) {
-        return phrase_of(", but no celebrity has posted");
-    }
     return compare_pages(choice, winners);
 }
 
@@ -139,6 +136,9 @@ static struct phrase find_headline(const struct choice *choice) {
     }
     if (choice->row_count == 1) {
         return describe_only(choice);
+    }
+    if (best_lacks_celebrities(choice)) {
+        return phrase_of("No design can be recommended, because no celebrity has posted");
     }
     const uint64_t best = best_designs(choice, BEST_WORK, NORMAL_PERIOD);
     const uint32_t least = find_least(choice, best, LINE_WORK);

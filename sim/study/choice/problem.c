@@ -38,7 +38,7 @@ static const char *find_limits(struct search_problem *problem) {
             source_apply_set(&source, "--set", problem->reading.sets[i]);
         }
         source_apply_let(&source);
-        placement_write_out(designs_target(source.tree), NULL);
+        placement_write_out(source.tree, designs_target(source.tree), NULL);
         problem->has_table_file = cJSON_IsString(measured_of(source.tree));
         const cJSON *target = designs_target(source.tree), *nodes = json_get(target, "nodes");
         const bool is_count = cJSON_IsNumber(nodes) && nodes->valuedouble >= 1 && nodes->valuedouble < UINT32_MAX;

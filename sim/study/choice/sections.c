@@ -221,8 +221,7 @@ struct section section_of_assumptions(const struct choice *choice) {
     static const struct {
         const char *label;
         enum design_fact first, last;
-    } topics[] = {{"version", FACT_OF_VERSION, FACT_OF_VERSION},
-                  {"nodes", FACT_OF_NODES, FACT_OF_OTHER_SYSTEMS},
+    } topics[] = {{"nodes", FACT_OF_NODES, FACT_OF_OTHER_SYSTEMS},
                   {"settings", FACT_OF_FILLED_SETTINGS, FACT_OF_DIFFERENCES},
                   {"timing", FACT_OF_ELECTIONS, FACT_OF_TIMEOUT},
                   {"clients", FACT_OF_CLIENTS, FACT_OF_KEYS},
@@ -312,10 +311,10 @@ struct phrase choice_failure_words(const struct choice *choice) {
 
 struct phrase choice_undecided_words(const struct choice *choice) {
     for (uint32_t i = 0; i < choice->row_count; i++) {
-        const struct run_finding *undecided = findings_find(&choice->rows[i].findings, FINDING_UNDECIDED);
+        const struct run_finding *undecided = findings_find_doubt(&choice->rows[i].findings);
         if (undecided != NULL) {
             return shared_words(choice, undecided);
         }
     }
-    return (struct phrase){""};
+    return phrase_of("%s", best_lacks_celebrities(choice) ? "no celebrity has posted" : "");
 }

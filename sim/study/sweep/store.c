@@ -2,7 +2,6 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/wall_clock.h"
-#include "sim/scenario/corrections.h"
 #include "sim/scenario/identity.h"
 
 #include <inttypes.h>
@@ -131,8 +130,7 @@ bool store_check_identity(struct store *store, const struct store_identity *iden
 bool store_check_scenario(struct store *store, const char *resolved, const char *other, struct text *error) {
     struct scenario_identity own = scenario_identity_of_text(store_provenance(store, "scenario_text")),
                              theirs = scenario_identity_of_text(resolved);
-    const uint32_t own_revision = corrections_revision_of_text(store_provenance(store, "scenario_text"));
-    const bool is_same_run = own.run == theirs.run && own_revision == corrections_revision_of_text(resolved);
+    const bool is_same_run = own.run == theirs.run;
     const bool is_same = is_same_run && own.expectations == theirs.expectations;
     if (!is_same) {
         text_add(error, "%s: its results are for %s than %s; they cannot be mixed\n", store->path,

@@ -2,7 +2,6 @@
 
 #include "sim/base/memory.h"
 #include "sim/format/file.h"
-#include "sim/scenario/corrections.h"
 #include "sim/scenario/designs.h"
 #include "viz/run/saved/saved_summary.h"
 #include "viz/run/saved/saved_timeline.h"
@@ -80,8 +79,6 @@ static void take_replay(struct saved_run *saved, const char *replay) {
             saved->sets[saved->set_count++] = memory_format(DESIGN_SETTING "%s", word.bytes);
         } else if (is_salt) {
             saved->tie_salt = strtoull(word.bytes, NULL, 10);
-        } else if (strcmp(word.bytes, "--strict") == 0) {
-            saved->sets[saved->set_count++] = strdup(STRICT_SETTING);
         }
     }
     text_free(&word);
@@ -130,16 +127,6 @@ static bool read_timeline(struct saved_run *saved, struct text *error) {
     return is_good;
 }
 
-/* Of the releases that state none, only the last says what was simulated. The others all had the same defaults, as far
- * as a revision can bring those back. */
-static uint32_t find_revision(const struct saved_run *saved) {
-    if (saved->timeline.tree != NULL) {
-        return corrections_revision_of(saved->timeline.tree);
-    }
-    const bool is_last = json_get(json_get(saved->summary.tree, "service"), "simulated") != NULL;
-    return is_last ? LAST_UNSTATED_REVISION : LAST_UNSTATED_REVISION - 1;
-}
-
 struct saved_run *saved_run_read(const char *folder, struct text *error) {
     struct saved_run *saved = memory_new(1, sizeof *saved);
     struct text path = {0};
@@ -155,7 +142,6 @@ struct saved_run *saved_run_read(const char *folder, struct text *error) {
         saved_run_free(saved);
         return NULL;
     }
-    saved->revision = find_revision(saved);
     return saved;
 }
 
@@ -400,18 +386,7 @@ struct phrase saved_run_difference(const struct saved_run *saved, const struct r
                                                       "they are now judged differently.",
                                                       was.text);
     }
-    struct text causes = {0};
-    const struct corrections_since since = corrections_since(replay->scenario, saved->revision);
-    const struct correction_set rows = corrections_of_events(&since.mechanisms);
-    if (rows.count > 0) {
-        text_add(&causes, " The cause may be ");
-        corrections_add_names(&rows, &causes);
-        text_add(&causes, ".");
-    }
-    const struct phrase words = phrase_of(
-        "This is not the saved run, whose verdict is %s. The replay has other events, because %s has changed.%s",
-        was.text, saved->timeline.tree != NULL ? "the program" : "the scenario or the program",
-        rows.count > 0 ? causes.bytes : "");
-    text_free(&causes);
-    return words;
+    return phrase_of("This is not the saved run, whose verdict is %s. The replay follows today's rules, and has other "
+                     "events, because %s has changed.",
+                     was.text, saved->timeline.tree != NULL ? "the program" : "the scenario or the program");
 }

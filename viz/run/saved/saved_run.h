@@ -15,8 +15,7 @@ struct saved_run {
     char *folder;
     char *scenario; /* path, as it was given at the time */
     uint64_t seed, tie_salt, trace_hash;
-    uint32_t revision; /* of the table of corrections */
-    char **sets;       /* settings of the scenario, "path=value" */
+    char **sets; /* settings of the scenario, "path=value" */
     uint32_t set_count;
     struct stored_json summary;
     struct stored_json timeline; /* without a tree: an earlier release has saved the run, and not its scenario */

@@ -1,7 +1,6 @@
 #include "viz/run/saved/saved_timeline.h"
 
 #include "sim/base/memory.h"
-#include "sim/scenario/corrections.h"
 #include "viz/run/place_words.h"
 #include "viz/run/request_marks.h"
 #include "viz/run/saved/saved_summary.h"
@@ -101,7 +100,6 @@ void saved_timeline_write(struct run *run, const struct run_account *account, st
     struct json_writer writer = {.out = json};
     json_begin_object_lines(&writer, NULL);
     json_put_count(&writer, "schema", SAVED_TIMELINE_FORMAT);
-    json_put_count(&writer, "revision", corrections_newest());
     json_put_format(&writer, "trace_hash", "%016" PRIx64, run->trace_hash);
     put_story(&facts->story, &writer);
     put_leaders(facts, &writer);

@@ -5,11 +5,12 @@
 #include "sim/command/base/command.h"
 #include "sim/command/base/pages/inflate.h"
 #include "sim/format/json.h"
+#include "sim/scenario/upgrade.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-enum { VERSION = 2, PART_COUNT = 4, MOST_CHANGES = 10000, MOST_TEXT_BYTES = 16 << 20 };
+enum { VERSION = 3, PART_COUNT = 4, MOST_CHANGES = 10000, MOST_TEXT_BYTES = 16 << 20 };
 enum { PATH, TEXT, CHANGES, PROGRAM };
 
 /* The parts of a link that decide its run. */
@@ -87,7 +88,7 @@ static bool take_members(const cJSON *root, struct linked *linked) {
     return digits[strspn(digits, "0123456789")] == '\0';
 }
 
-static bool unpack_version_2(const char *packed, struct linked *linked) {
+static bool unpack_object(const char *packed, struct linked *linked) {
     struct text json = {0};
     cJSON *root = unpack(packed, &json) ? cJSON_Parse(json.bytes) : NULL;
     bool is_good = cJSON_IsObject(root) && take_members(root, linked);
@@ -112,7 +113,7 @@ static struct option_list list_settings(const struct scenario_options *reading, 
     return sets;
 }
 
-static struct scenario *read_linked(struct linked *linked, const struct scenario_options *reading,
+static struct scenario *read_linked(struct linked *linked, uint64_t version, const struct scenario_options *reading,
                                     struct text *errors) {
     struct option_list sets = list_settings(reading, linked->changes.bytes);
     struct scenario_options options = *reading;
@@ -128,7 +129,10 @@ static struct scenario *read_linked(struct linked *linked, const struct scenario
         text_add(errors, "the link has %u changes; expected at most %d\n", sets.count - reading->set_count,
                  MOST_CHANGES);
     } else if (linked->text.length > 0) {
-        scenario = scenario_parse(linked->text.bytes, linked->text.length, path, &options, errors);
+        struct text text = {0};
+        upgrade_link_text(version, linked->text.bytes, &text);
+        scenario = scenario_parse(text.bytes, text.length, path, &options, errors);
+        text_free(&text);
     } else {
         scenario = scenario_read(path, &options, errors);
     }
@@ -146,8 +150,8 @@ struct scenario *link_read(const char *link, const struct scenario_options *read
         text_add(errors, "the link has format version %llu; expected at most %d: a newer Spacelike can run it\n",
                  version, VERSION);
     } else if (digits == 0 ? unpack_version_1(fragment, &linked)
-                           : fragment[2 + digits] == ',' && unpack_version_2(fragment + 3 + digits, &linked)) {
-        scenario = read_linked(&linked, reading, errors);
+                           : fragment[2 + digits] == ',' && unpack_object(fragment + 3 + digits, &linked)) {
+        scenario = read_linked(&linked, version, reading, errors);
     } else {
         text_add(errors, "the link is damaged: its end may be missing; expected a link copied from a Spacelike page\n");
     }
@@ -161,11 +165,10 @@ struct scenario *link_read(const char *link, const struct scenario_options *read
 }
 
 sim_time link_moment(const char *link) {
-    static const char start[] = "#v=2,";
     const double most_s = 9e9; /* fits into sim_time */
-    const char *fragment = strchr(link, '#');
+    const char *fragment = strchr(link, '#'), *comma = strchr(fragment, ',');
     struct text json = {0};
-    const bool is_packed = strncmp(fragment, start, strlen(start)) == 0 && unpack(fragment + strlen(start), &json);
+    const bool is_packed = strncmp(fragment, "#v=", strlen("#v=")) == 0 && comma != NULL && unpack(comma + 1, &json);
     cJSON *root = is_packed ? cJSON_Parse(json.bytes) : NULL;
     const double seconds = cJSON_GetNumberValue(json_get(root, "at")); /* NAN if it is no number */
     cJSON_Delete(root);

@@ -1,10 +1,11 @@
 /* Links copied from web pages (viz/ext/web/page/links.js). What follows "#" has one of two forms. In both, "packed"
  * means compressed with deflate, and encoded in base64 for URLs.
  *
- *   version 2   v=2,PACKED: a JSON object with "path" and "text", and perhaps "sets" (settings as for --set) and "seed"
+ *   version 3   v=3,PACKED: a JSON object with "path" and "text", and perhaps "sets" (settings as for --set), "seed"
  *               (digits), and "at" (seconds). Only the page reads the rest: "view", "inside", "asked", "places" and
- * "cells" of boxes, a challenge's "choices", and "program". version 1   PATH,TEXT,CHANGES,PROGRAM, each but PATH
- * packed. TEXT is left out if the scenario comes with Spacelike. CHANGES has a setting on each line.
+ *               "cells" of boxes, a challenge's "choices", and "program". Version 2 has the same form.
+ *   version 1   PATH,TEXT,CHANGES,PROGRAM, each but PATH packed. TEXT is left out if the scenario comes with Spacelike.
+ *               CHANGES has a setting on each line.
  *
  * The program is JavaScript for the nodes. The command line starts only programs that its own arguments name. */
 #ifndef SIM_COMMAND_BASE_LINK_H

@@ -9,13 +9,14 @@
 enum { SEEDS = 20 };
 
 static const char goals[] =
-    "{\"duration\": \"30s\", \"network\": {\"regions\": \"azure-eight\"},"
+    "{\"defaults\": \"textbook\", \"machine\": \"ideal\", \"duration\": \"30s\", \"network\": {\"regions\": "
+    "\"azure-eight\"},"
     " \"workload\": {\"kind\": \"kv\", \"clients\": {\"east-us\": 5, \"west-europe\": 3, \"japan-east\": 2},"
     "  \"arrivals\": {\"poisson\": \"300/s\"}, \"mix\": {\"read\": 0.9, \"write\": 0.1}},"
     " \"expect\": [{\"check\": \"linearizable\"}, {\"metric\": \"write.latency.p50\", \"at_most\": \"250ms\"}]}";
 
 static const char cloud_goals[] =
-    "{\"duration\": \"30s\", \"network\": {\"regions\": \"aws\"},"
+    "{\"defaults\": \"textbook\", \"machine\": \"ideal\", \"duration\": \"30s\", \"network\": {\"regions\": \"aws\"},"
     " \"workload\": {\"kind\": \"kv\", \"clients\": {\"us-east-1\": 5, \"us-west-2\": 3, \"eu-central-1\": 4,"
     "  \"ap-northeast-1\": 2, \"sa-east-1\": 1},"
     "  \"arrivals\": {\"poisson\": \"300/s\"}, \"mix\": {\"read\": 0.9, \"write\": 0.1}},"

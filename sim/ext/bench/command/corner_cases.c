@@ -83,7 +83,7 @@ static void add_outage(struct text *text, const char *model, uint32_t region_cou
 static void add_scenario(struct text *text, uint64_t number, struct draw *draw) {
     const char *model = corner_model(number);
     const uint32_t region_count = (uint32_t)draw_between(draw, 1, 3);
-    text_add(text, "{\"version\": 2, \"duration\": \"18s\", \"seed\": %" PRIu64 ", ", number);
+    text_add(text, "{\"duration\": \"18s\", \"seed\": %" PRIu64 ", ", number);
     if (draw_below(draw, 3) == 0) {
         text_add(text, "\"machine\": \"typical\", ");
     }

@@ -105,7 +105,8 @@ static uint32_t seconds_for(const struct growth_case *growth, uint64_t events) {
 
 static void add_store(struct text *text, const struct growth_case *growth, uint32_t seconds) {
     text_add(text,
-             "\"duration\": \"%us\", \"systems\": {\"store\": {%s}}, \"workload\": {\"kind\": \"%s\","
+             "\"defaults\": \"textbook\", \"machine\": \"ideal\", \"duration\": \"%us\", \"systems\": {\"store\": "
+             "{%s}}, \"workload\": {\"kind\": \"%s\","
              " \"target\": \"store\", \"clients\": 20, \"arrivals\": {\"poisson\": \"100/s\"}}",
              seconds, growth->source, growth->detail);
 }
@@ -122,7 +123,8 @@ static void add_phases(struct text *text, uint32_t count, uint32_t seconds) {
 /* Transactions lock the slots that they read, at a shard that cannot keep up even with the smaller load. */
 static void add_overload(struct text *text, uint32_t rate) {
     text_add(text,
-             "\"duration\": \"10s\", \"systems\": {\"router\": {\"model\": \"shards\", \"nodes\": 2,"
+             "\"defaults\": \"textbook\", \"machine\": \"ideal\", \"duration\": \"10s\", \"systems\": {\"router\": "
+             "{\"model\": \"shards\", \"nodes\": 2,"
              "  \"uses\": {\"a\": \"a\"}, \"params\": {\"scheme\": \"directory\", \"locks_reads\": true}},"
              " \"a\": {\"model\": \"raft\", \"nodes\": 3, \"service\": {\"request\": \"10ms\"}}},"
              " \"workload\": {\"kind\": \"append\", \"target\": \"router\", \"clients\": 50, \"from\": \"1s\","
@@ -134,7 +136,8 @@ static void add_overload(struct text *text, uint32_t rate) {
 /* Calls wait for a connection to a slow store, until their clients give up and cancel them. */
 static void add_cancelled(struct text *text, uint32_t rate) {
     text_add(text,
-             "\"duration\": \"10s\", \"systems\": {\"cache\": {\"model\": \"cache\", \"nodes\": 1,"
+             "\"defaults\": \"textbook\", \"machine\": \"ideal\", \"duration\": \"10s\", \"systems\": {\"cache\": "
+             "{\"model\": \"cache\", \"nodes\": 1,"
              "  \"uses\": {\"store\": {\"system\": \"store\", \"pool\": 20, \"cancel\": true}}},"
              " \"store\": {\"model\": \"memory\", \"nodes\": 1, \"service\": {\"request\": \"50ms\"}}},"
              " \"workload\": {\"kind\": \"kv\", \"target\": \"cache\", \"clients\": 50, \"cancel\": true,"
@@ -179,7 +182,7 @@ static struct regional regional_of(enum growth_kind kind, uint32_t size) {
 
 static void add_regional(struct text *text, const struct growth_case *growth, struct regional it) {
     text_add(text,
-             "\"version\": 2, \"duration\": \"%us\", \"designs\": {\"store\": {%s, \"nodes\": %u%s}},"
+             "\"machine\": \"ideal\", \"duration\": \"%us\", \"designs\": {\"store\": {%s, \"nodes\": %u%s}},"
              " \"network\": {\"regions\": [{\"name\": \"r0\", \"latitude\": 10, \"longitude\": 0},"
              "  {\"name\": \"r1\", \"latitude\": 17, \"longitude\": 13},"
              "  {\"name\": \"r2\", \"latitude\": 24, \"longitude\": 26}]},"

@@ -59,7 +59,7 @@ struct content {
 static double bytes_of(struct content content) {
     char text[400];
     snprintf(text, sizeof text,
-             "{\"title\": \"bench\", \"duration\": \"1s\","
+             "{\"title\": \"bench\", \"defaults\": \"textbook\", \"machine\": \"ideal\", \"duration\": \"1s\","
              " \"systems\": {\"desk\": {\"model\": \"station\", \"nodes\": %u}},"
              " \"workload\": {\"kind\": \"requests\", \"target\": \"desk\", \"clients\": %u,"
              "  \"arrivals\": {\"poisson\": \"1/s\"}}}",

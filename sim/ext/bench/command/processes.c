@@ -166,7 +166,7 @@ static void ring_free(struct ring *ring) {
 static struct run *prepare(const char *model, uint64_t nodes, struct scenario **scenario) {
     char text[400];
     snprintf(text, sizeof text,
-             "{\"title\": \"bench\", \"duration\": \"100000000s\","
+             "{\"title\": \"bench\", \"defaults\": \"textbook\", \"machine\": \"ideal\", \"duration\": \"100000000s\","
              " \"network\": {\"latency\": {\"shifted\": {\"by\": \"0.1ms\", \"of\": {\"exponential\": {\"mean\": "
              "\"0.9ms\"}}}}},"
              " \"systems\": {\"%s\": {\"model\": \"%s\", \"nodes\": %llu}}}",

@@ -5,7 +5,7 @@ enum { REPETITIONS = 3 };
 
 struct scenario *bench_raft_scenario(const char *arrivals) {
     static const char text[] =
-        "{\"title\": \"bench\", \"duration\": \"30s\","
+        "{\"title\": \"bench\", \"defaults\": \"textbook\", \"machine\": \"ideal\", \"duration\": \"30s\","
         " \"systems\": {\"store\": {\"model\": \"raft\", \"nodes\": 5, \"disk\": {\"sync\": \"0.1ms\"}}},"
         " \"workload\": {\"kind\": \"kv\", \"target\": \"store\", \"clients\": 20,"
         "  \"arrivals\": {\"poisson\": \"2000/s\"}, \"mix\": {\"read\": 0.5, \"write\": 0.5}}}";
@@ -15,7 +15,8 @@ struct scenario *bench_raft_scenario(const char *arrivals) {
 }
 
 static const char station_text[] =
-    "{\"title\": \"bench\", \"duration\": \"5000s\", \"network\": {\"latency\": \"0ms\"},"
+    "{\"title\": \"bench\", \"defaults\": \"textbook\", \"machine\": \"ideal\", \"duration\": \"5000s\", \"network\": "
+    "{\"latency\": \"0ms\"},"
     " \"systems\": {\"desk\": {\"model\": \"station\", \"nodes\": 1, \"cores\": 1,"
     "  \"service\": {\"default\": \"0ms\", \"request\": {\"exponential\": {\"mean\": \"10ms\"}}},"
     "  \"queue\": {\"limit\": 1000000}}},"
@@ -24,13 +25,13 @@ static const char station_text[] =
     "  \"deadline\": \"100s\"}}";
 
 static const char quorum_text[] =
-    "{\"title\": \"bench\", \"duration\": \"100s\","
+    "{\"title\": \"bench\", \"defaults\": \"textbook\", \"machine\": \"ideal\", \"duration\": \"100s\","
     " \"systems\": {\"store\": {\"model\": \"quorum\", \"nodes\": 5, \"disk\": {\"sync\": \"0.1ms\"}}},"
     " \"workload\": {\"kind\": \"kv\", \"target\": \"store\", \"clients\": 20,"
     "  \"arrivals\": {\"poisson\": \"2000/s\"}, \"mix\": {\"read\": 0.5, \"write\": 0.5}}}";
 
 static const char restart_text[] =
-    "{\"title\": \"bench\", \"duration\": \"100s\","
+    "{\"title\": \"bench\", \"defaults\": \"textbook\", \"machine\": \"ideal\", \"duration\": \"100s\","
     " \"systems\": {\"store\": {\"model\": \"raft\", \"nodes\": 3, \"disk\": {\"sync\": \"0.1ms\"}}},"
     " \"workload\": {\"kind\": \"kv\", \"target\": \"store\", \"clients\": 20, \"until\": \"50s\","
     "  \"arrivals\": {\"poisson\": \"2000/s\"}, \"mix\": {\"write\": 1}}}";

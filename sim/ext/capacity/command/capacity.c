@@ -266,7 +266,7 @@ static void print(const struct study *study) {
         printf("seed %" PRIu64 "\n\n", study->seeds.first);
     }
     const struct scenario *scenario = study->scenarios[0];
-    if (scenario->machine.is_stated) {
+    if (!scenario->machine.is_ideal) {
         const struct phrase machine = simulated_machine(scenario);
         printf("  machine  %s%s\n\n", machine.text, strchr(machine.text, '*') != NULL ? " (" SIMULATED_KEY ")" : "");
     }

@@ -112,7 +112,7 @@ static struct phrase conditions_words(const struct found_capacities *found, cons
     const struct scenario *scenario = found->scenarios[0];
     struct phrase words =
         phrase_of("p99 of %s%s", curve->timed.text, curve->has_regions ? ", in the slowest region" : "");
-    if (scenario->machine.is_stated) {
+    if (!scenario->machine.is_ideal) {
         words = phrase_of("%s · %s", assumed_unmark(simulated_machine(scenario).text).text, words.text);
     }
     if (curve->low > 0) {

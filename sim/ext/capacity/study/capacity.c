@@ -209,8 +209,7 @@ static struct trial run_trial(struct search *search, uint64_t seed, double load)
     const struct run_options running = trial_options(&backlogs);
     struct run_account *account = memory_new(1, sizeof *account);
     struct accountant *accountant = NULL;
-    struct run *run = account_can_fail(scenario) ? account_prepare(scenario, &running, NULL, account, &accountant)
-                                                 : run_prepare(scenario, &running);
+    struct run *run = account_prepare(scenario, &running, NULL, account, &accountant);
     backlogs = backlogs_new(run);
     trial.fullness = fullness_measure(run);
     if (run->was_stopped) {
@@ -225,9 +224,7 @@ static struct trial run_trial(struct search *search, uint64_t seed, double load)
         trial.later = later_work_of(run);
         judge_trial(search, run, backlogs, &trial);
     }
-    if (accountant != NULL) {
-        judge_findings(accountant, account, run, &trial);
-    }
+    judge_findings(accountant, account, run, &trial);
     free(account);
     backlogs_free(backlogs);
     run_free(run);
@@ -269,7 +266,7 @@ static void judge_later_work(struct search *search, uint64_t seed, double load, 
 static void judge_as_written(const struct search *search, uint64_t seed, double load, struct trial *trial) {
     struct load_dial dial = search->dial;
     const bool differs = dial.begins > 0 || dial.warmup > 0;
-    if (trial->failure.length > 0 || !differs || load != dial.own || !account_can_fail(dial.scenario)) {
+    if (trial->failure.length > 0 || !differs || load != dial.own) {
         return;
     }
     dial.begins = dial.warmup = 0;

@@ -186,7 +186,7 @@ struct scenario *feed_posts_weigh(const struct scenario *scenario, struct feed_p
     }
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
         cJSON *original = derive_workload(tree, i);
-        cJSON_DeleteItemFromObjectCaseSensitive(original, "besides");
+        cJSON_DeleteItemFromObjectCaseSensitive(original, "extra_operations");
         cJSON_DeleteItemFromObjectCaseSensitive(original, "extra_operations");
         json_set_time(original, "from", START);
         json_set_time(original, "until", until);

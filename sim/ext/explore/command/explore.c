@@ -166,7 +166,8 @@ static enum exit_status run_explore(const struct invocation *line) {
     struct text written = {0};
     struct step_trace trace = {0};
     const bool wants_script = shrink_to_steps_is_asked(line);
-    const struct scenario_options reading = options_reading(line);
+    struct scenario_options reading = options_reading(line);
+    reading.is_untimed = true;
     const struct explore_options options = {.bounds = {.operations = (uint32_t)option_number(line, "--operations"),
                                                        .timeouts = (uint32_t)option_number(line, "--timeouts"),
                                                        .crashes = (uint32_t)option_number(line, "--crashes"),

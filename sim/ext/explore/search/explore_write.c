@@ -10,7 +10,6 @@
 #include "sim/format/json.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/guess.h"
-#include "sim/scenario/saved_failure.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -320,6 +319,7 @@ static void write_scenario(const struct timed_path *script, const char *check, c
     const sim_time rest = script->longest > 0 ? script->longest : SIM_MILLISECOND;
     derive_drop(root, KEY_EXPERIMENT | KEY_LOAD_START);
     drop(root, (const char *const[]){"warmup", "duration", "machine", NULL});
+    cJSON_AddStringToObject(root, "machine", "ideal");
     json_set_time(root, "duration", end_of(script) + rest);
     cJSON *faults = cJSON_AddArrayToObject(root, "faults");
     write_network(cJSON_GetObjectItemCaseSensitive(root, "network"));
@@ -367,7 +367,7 @@ bool timed_path_write(struct timed_path *script, const struct model_list *models
         set_times(script, paces[i] * (script->longest + SIM_MILLISECOND));
         write_scenario(script, check, root);
         guesses_keep_unchanged(root, script->run->scenario->resolved);
-        saved_failure_mark(root);
+        derive_mark_failure(root);
         json_print(root, out);
         cJSON_Delete(root);
         is_written = is_true(out, models, check);

@@ -355,7 +355,7 @@ void draft_write(struct draft *draft, const char *first, struct text *out) {
     write_comment(out, 0, draft->preface.bytes);
     text_add(out, "{\n  \"title\": ");
     text_add_json(out, draft->title.bytes);
-    write_duration(out, ",\n  \"duration\": ", draft->warmup + draft->measured);
+    write_duration(out, ",\n  \"defaults\": \"textbook\",\n  \"duration\": ", draft->warmup + draft->measured);
     if (draft->warmup > 0) {
         write_duration(out, ", \"warmup\": ", draft->warmup);
     }

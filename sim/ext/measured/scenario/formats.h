@@ -20,8 +20,6 @@ struct latencies_reading {
 /* Keeps the first error, and returns false. `at` points into the reading's text; NULL: the whole file. */
 bool latencies_fail(struct latencies_reading *reading, const char *at, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-void latencies_note_correction(struct latencies_reading *reading,
-                               const char *name); /* which has changed this reading */
 bool latencies_has_failed(const struct latencies_reading *reading);
 uint32_t latencies_line_of(const struct latencies_reading *reading, const char *at);
 /* Whether a word is among `words`, which are in lower case. Its case does not count, nor do spaces and - _ . : */

@@ -5,7 +5,6 @@
 #include "sim/base/units.h"
 #include "sim/ext/measured/scenario/fit.h"
 #include "sim/ext/measured/scenario/formats.h"
-#include "sim/scenario/corrections.h"
 
 #include <ctype.h>
 #include <inttypes.h>
@@ -35,11 +34,6 @@ uint32_t latencies_line_of(const struct latencies_reading *reading, const char *
     uint32_t line, column;
     find_place(reading, at, &line, &column);
     return line;
-}
-
-void latencies_note_correction(struct latencies_reading *reading, const char *name) {
-    const uint32_t revision = correction_revision(name);
-    reading->to->revision = revision > reading->to->revision ? revision : reading->to->revision;
 }
 
 bool latencies_has_failed(const struct latencies_reading *reading) {
@@ -230,7 +224,6 @@ bool latencies_read(const char *text, size_t length, const struct latencies_wish
                   "or a table with a column of durations");
     }
     if (reading.failed > 0) {
-        latencies_note_correction(&reading, "measured-files");
         text_add(&to->notes, "Left out: %" PRIu64 " failed request%s.\n", reading.failed,
                  reading.failed == 1 ? "" : "s");
     }

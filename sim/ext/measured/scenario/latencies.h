@@ -18,8 +18,6 @@ struct latencies_wish {
     const char *column; /* name of a table's column */
     const char *metric; /* name of a metric of k6 (default http_req_duration) or Prometheus, or an operation of fio */
     const char *unit;   /* unit for numbers that have none: "ms" */
-    bool
-        assumes_seconds; /* for every metric of Prometheus without a unit whose numbers allow it, as until revision 7 */
 };
 
 /* A point of the cumulative distribution. */
@@ -37,8 +35,6 @@ struct latencies {
     uint32_t value_count;
     struct latency_point *points; /* ascending; only if the file has no individual values */
     uint32_t point_count;
-    bool is_unitless;      /* it is a metric whose name has no unit */
-    uint32_t revision;     /* the newest that may have changed the values of such a file (corrections.h); 0: none */
     struct text notes;     /* what was left out or assumed: a sentence on each line */
     uint32_t line, column; /* of the error, from 1 */
 };

@@ -124,7 +124,6 @@ static void read_text(struct fio *fio) {
     for (char *line; !latencies_has_failed(reading) && (line = table_next_line(&text)) != NULL;) {
         line += strspn(line, " \t");
         if (unit > 0 && is_ellipsis(line)) {
-            latencies_note_correction(reading, "measured-statistics");
             text_add(&reading->to->notes, "Left out: line %u, which has only dots.\n",
                      latencies_line_of(reading, line));
             continue;
@@ -317,7 +316,6 @@ bool latencies_read_fio(struct latencies_reading *reading) {
         read_text(fio);
     }
     if (fio->earlier_reports > 0) {
-        latencies_note_correction(reading, "measured-statistics");
         text_add(&reading->to->notes, "The last of %u reports is used; with --status-interval, it has the whole run.\n",
                  fio->earlier_reports + 1);
     }

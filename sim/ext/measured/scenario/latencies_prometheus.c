@@ -194,9 +194,8 @@ static double find_unit(const struct prometheus *prometheus, double lowest, doub
         return unit;
     }
     const bool may_be_seconds = lowest < 1 && highest <= MOST_SECONDS;
-    bool is_seconds = may_be_seconds && (name[0] == '\0' || reading->wish->assumes_seconds);
+    bool is_seconds = may_be_seconds && name[0] == '\0';
     if (!is_seconds) {
-        reading->to->is_unitless = true;
         unit = find_described_unit(reading);
         is_seconds = unit == 0 && may_be_seconds && !prometheus->is_summary && lowest < finest_ms;
     }
@@ -240,7 +239,6 @@ static void take_summary(struct prometheus *prometheus) {
         }
     }
     if (count < prometheus->count) {
-        latencies_note_correction(reading, "measured-files");
         text_add(&reading->to->notes, "Left out: the series of failed requests.\n");
     }
     if (count == 0) {
@@ -347,7 +345,6 @@ static bool add_up(struct prometheus *prometheus, uint32_t size, double *sums) {
         text_add(&reading->to->notes, "Counters restart from 0 at %u place%s.\n", restarts, restarts == 1 ? "" : "s");
     }
     if (failed > 0 && !is_counter) {
-        latencies_note_correction(reading, "measured-files");
         text_add(&reading->to->notes, "Left out: the series of failed requests.\n");
     }
     reading->failed = is_counter && failed < 9e18 ? (uint64_t)failed : 0;

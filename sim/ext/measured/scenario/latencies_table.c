@@ -593,7 +593,6 @@ static void read_statistics(struct table *table, uint32_t column) {
     if (rows.unused.length > 0) {
         text_add(&reading->to->notes, "Left out: %.300s.\n", rows.unused.bytes);
     }
-    latencies_note_correction(reading, "measured-statistics");
     reading->to->format = "a table of percentiles";
     text_free(&rows.unused);
     free(rows.points);

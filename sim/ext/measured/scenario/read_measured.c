@@ -2,7 +2,6 @@
 
 #include "sim/base/units.h"
 #include "sim/ext/measured/scenario/latencies.h"
-#include "sim/scenario/corrections.h"
 #include "sim/scenario/read/additions.h"
 
 #include <inttypes.h>
@@ -128,7 +127,6 @@ static bool read_file_into(struct reader *reader, const cJSON *item, struct meas
         return false;
     }
     measured->wish.unit = measured->unit > 0 ? units[measured->unit] : NULL;
-    measured->wish.assumes_seconds = !correction_applies(reader->source->tree, "metric-units");
     bool is_good = latencies_read(text, strlen(text), &measured->wish, &latencies, &error);
     if (is_good) {
         int64_t *values = latencies_values(&latencies, &count);
@@ -139,10 +137,6 @@ static bool read_file_into(struct reader *reader, const cJSON *item, struct meas
         *to = (struct dist){.kind = DIST_EMPIRICAL, .values = kept, .count = count};
         put_values_into((cJSON *)item, values, count);
         tell(reader, measured->file, &latencies, to);
-        if (latencies.revision > reader->scenario->reading_revision) {
-            reader->scenario->reading_revision = latencies.revision;
-        }
-        reader->scenario->has_unitless_metric = reader->scenario->has_unitless_metric || latencies.is_unitless;
         free(values);
     } else {
         problems_add(&reader->source->problems, file, latencies.line, latencies.column, "%s", error.bytes);

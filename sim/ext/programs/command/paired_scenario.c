@@ -78,7 +78,7 @@ static void split_network(struct paired_scenario *pair, cJSON *model, cJSON *rea
     designs_put(real, "network", cJSON_Parse("{\"messages\": {\"program.packet\": {\"transport\": \"datagram\"}}}"));
 }
 
-/* Defaults are written out, because those of a design would differ from those of version 1. */
+/* Defaults are written out, because those of a design would differ from those of textbook systems. */
 static void split_system(const struct scenario *given, const struct real_product *product,
                          struct paired_scenario *pair) {
     const struct system_config *config = &given->systems[0];
@@ -95,7 +95,7 @@ static void split_system(const struct scenario *given, const struct real_product
             cJSON_AddItemToArray(modelled, cJSON_DetachItemViaPointer(system, it));
         }
     }
-    if (given->machine.is_stated) {
+    if (!given->machine.is_ideal) {
         text_add(&pair->differences, "machine: a real server gets its port, but takes no processor time\n");
     }
     if (json_get(json_get(system, "disk"), "read") != NULL) {

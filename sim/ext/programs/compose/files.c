@@ -161,7 +161,7 @@ static void add_system(struct text *out, const struct container *container, bool
 
 static void begin_scenario(const struct translation *translation, struct text *out) {
     const char *name = strrchr(translation->project, '/') + 1;
-    text_add(out, "{\n  \"version\": 1,\n  \"title\": ");
+    text_add(out, "{\n  \"defaults\": \"textbook\",\n  \"title\": ");
     text_add_json(out, arena_format(translation->arena, "The application %.60s survives faults", name));
     text_add(out, ",\n  \"duration\": \"10s\", // then the tests with \"when\": \"end\" begin\n"
                   "  \"network\": {\"latency\": {\"uniform\": [\"0.5ms\", \"2ms\"]}},\n"

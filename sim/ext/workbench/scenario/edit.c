@@ -10,6 +10,7 @@
 const char edit_empty_design[] =
     "{\n"
     "  \"title\": \"My design\",\n"
+    "  \"defaults\": \"textbook\",\n"
     "  \"duration\": \"2min\", \"warmup\": \"10s\",\n"
     "  \"systems\": {\n"
     "    \"api\": {\"model\": \"service\", \"nodes\": 2, \"cores\": 2, \"endpoints\": {\n"

@@ -18,7 +18,7 @@ bool sketch_open(struct sketch *sketch, const char *path, const char *text, cons
     source_load(&sketch->source, path, text, strlen(text));
     sketch->tree = sketch->source.tree;
     for (cJSON *system = tree_first(sketch->tree, "systems"); system != NULL; system = system->next) {
-        placement_write_out(system, NULL); /* edits move single servers */
+        placement_write_out(sketch->tree, system, NULL); /* edits move single servers */
     }
     return sketch->tree != NULL;
 }

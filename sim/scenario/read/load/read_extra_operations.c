@@ -119,7 +119,7 @@ void read_extra_operations(struct reader *reader, const cJSON *item, struct work
     if (item == NULL) {
         return;
     }
-    size_t mark = reader_enter(reader, "besides");
+    size_t mark = reader_enter(reader, "extra_operations");
     uint32_t count = reader_array(reader, item, 1, JSON_MOST_VALUES, "times such as [\"12.5s\"]");
     count = count == UINT32_MAX ? 0 : count;
     sim_time *times = reader_alloc(reader, count, sizeof *times);

@@ -72,7 +72,7 @@ void read_feed(struct reader *reader, const cJSON *item, struct workload_config 
                     "the follower graph is missing; expected \"inputs\": {\"graph\": {...}} in the scenario");
         return;
     }
-    workload->feed.inactive_skips = 1 - reader->scenario->version.inactive_loads;
+    workload->feed.inactive_skips = 1 - reader->scenario->defaults.inactive_loads;
     take_users(reader, item, "keys", &workload->keys);
     workload->feed.posters = workload->keys;
     if (json_get(item, "posters") != NULL) {

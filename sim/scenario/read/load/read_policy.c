@@ -157,7 +157,8 @@ static const struct field policy_fields[] = {
      .type = FIELD_FLAG,
      .offset = offsetof(struct call_policy, by_distance),
      .meaning = "After a failure, the caller tries the other nodes of its own region, and then the nearest region that "
-                "it has not tried. false: the node with the next number. Default: true in version 2, for clients in "
+                "it has not tried. false: the node with the next number. Default: true with the usual defaults, for "
+                "clients in "
                 "regions that have the route leader or nearest, and call no product"},
     {.name = "breaker",
      .type = FIELD_OBJECT,

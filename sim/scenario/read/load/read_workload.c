@@ -1,13 +1,16 @@
 /* The workloads: which operations clients request, how often, from which system, and what they do without a reply. */
+#include "sim/base/compare.h"
 #include "sim/base/units.h"
 #include "sim/scenario/defaults/fair_defaults.h"
 #include "sim/scenario/model_traits.h"
+#include "sim/scenario/places/region_names.h"
 #include "sim/scenario/read/load/usual_feed.h"
 #include "sim/scenario/read/network/homes.h"
 #include "sim/scenario/read/reader.h"
 
 #include <ctype.h>
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* Total for all workloads: each client takes 1.3 kB of the 14 GiB for a run's state. */
@@ -64,7 +67,8 @@ static const struct field workload_fields[] = {
      .schema = "{\"anyOf\": [{\"$ref\": \"#/$defs/count\"}, {\"type\": \"object\", \"additionalProperties\": "
                "{\"$ref\": \"#/$defs/count\"}}]}",
      .expected = "a whole number from 1, or an object of regions and numbers",
-     .meaning = "Number of clients, in total or per region. Default: 1"},
+     .meaning = "Number of clients, in total or per region. A total is spread over the regions of the target's nodes. "
+                "Default: 1, or one in each of these regions"},
     {.name = "arrivals",
      .type = FIELD_CUSTOM,
      .object = &arrivals_type,
@@ -158,7 +162,7 @@ static const struct field workload_fields[] = {
                 "key. The value counts as "
                 "0. Default: all keys, for the kinds kv, register and staleness. In the model memory, clients find "
                 "none of them. "
-                "If you state it, these keys count in each copy between nodes, and in a restart that loads the data"},
+                "These keys count in each copy between nodes, and in a restart that loads the data"},
     {.name = "from",
      .role = KEY_LOAD_START,
      .type = FIELD_CUSTOM,
@@ -166,17 +170,16 @@ static const struct field workload_fields[] = {
      .schema = "{\"anyOf\": [{\"$ref\": \"#/$defs/duration\"}, {\"const\": \"ready\"}]}",
      .expected = "a duration such as \"2s\", or \"ready\"",
      .meaning = "Earliest time of the first operation. With \"ready\", clients wait until the systems have elected "
-                "their first leaders, but at most for 1 s and four election timeouts. Default: \"ready\" for designs "
-                "and in version 2, otherwise 0s, which is a cold start"},
+                "their first leaders, but at most for 1 s and four election timeouts. Default: \"ready\"; with "
+                "textbook defaults and without designs 0s, which is a cold start"},
     {.name = "until",
      .role = KEY_LOAD_CHANGE,
      .type = FIELD_DURATION,
      .offset = offsetof(struct workload_config, until),
      .meaning = "No operation starts at or after this time. Default: the scenario's duration. Payments stop 10 s "
                 "earlier, or after three quarters of a short run, so that orders can finish"},
-    {.name = "besides",
+    {.name = "extra_operations",
      .role = KEY_LOAD_CHANGE,
-     .alias = "extra_operations",
      .type = FIELD_CUSTOM,
      .schema = "{\"type\": \"array\", \"minItems\": 1, \"items\": {\"anyOf\": [{\"$ref\": \"#/$defs/duration\"}, "
                "{\"type\": \"object\", \"properties\": {\"at\": {\"$ref\": \"#/$defs/duration\"}, "
@@ -249,13 +252,11 @@ static const struct field workload_fields[] = {
      .low = 1,
      .high = 1e12,
      .meaning = "Topic to which a consumer sends the result of each message, for consumers of another workload"},
-    {.name = "lives",
-     .alias = "time_to_crash",
+    {.name = "time_to_crash",
      .type = FIELD_DIST,
      .offset = offsetof(struct workload_config, consumers.lives),
      .meaning = "Time until a consumer crashes and loses its state. Default: never"},
-    {.name = "absence",
-     .alias = "downtime",
+    {.name = "downtime",
      .type = FIELD_DURATION,
      .offset = offsetof(struct workload_config, consumers.absence),
      .preset = "\"1s\"",
@@ -263,8 +264,9 @@ static const struct field workload_fields[] = {
     {.name = "posters",
      .type = FIELD_CUSTOM,
      .object = &keys_type,
-     .meaning = "Which users post. This key and those below are for the kind feed. Default: the same as \"keys\", "
-                "which chooses the users of all other operations; user 1 has the most followers"},
+     .meaning = "Which users post. This key and those below are for the kind feed. Default: the same as \"keys\"; "
+                "without these, zipf with the exponent 0.8 if the graph has celebrities. \"keys\" "
+                "chooses the users of all other operations; user 1 has the most followers"},
     {.name = "page",
      .type = FIELD_COUNT,
      .offset = offsetof(struct workload_config, feed.page),
@@ -425,6 +427,42 @@ static bool read_client_count(struct reader *reader, const cJSON *item, uint32_t
     return reader_count(reader, item, least, MOST_CLIENTS, count);
 }
 
+struct client_group {
+    const struct network_config *network;
+    uint32_t region, clients;
+};
+
+static int compare_client_groups(const void *left, const void *right) {
+    const struct client_group *a = left, *b = right;
+    return compare_then(compare_unsigned(b->clients, a->clients), regions_compare(a->network, a->region, b->region));
+}
+
+/* The region with the most clients gets the first numbers, wherever the file lists it. Each consumer is in the region
+ * of one of the clients. */
+static void number_clients(struct reader *reader, const cJSON *clients, struct workload_config *workload) {
+    struct client_group *groups =
+        arena_alloc(&reader->source->arena, (size_t)cJSON_GetArraySize(clients) * sizeof *groups);
+    uint32_t *regions = reader_alloc(reader, workload_endpoints(workload), sizeof *regions), count = 0, at = 0;
+    for (const cJSON *child = clients->child; child != NULL; child = child->next) {
+        groups[count] =
+            (struct client_group){&reader->scenario->network, reader_region(reader, child, true, child->string),
+                                  (uint32_t)child->valuedouble};
+        if (groups[count++].region == CONFIG_NO_REGION) {
+            return; /* the regions have been refused */
+        }
+    }
+    qsort(groups, count, sizeof *groups, compare_client_groups);
+    for (const struct client_group *group = groups; group < groups + count; group++) {
+        for (uint32_t i = 0; i < group->clients; i++) {
+            regions[at++] = group->region;
+        }
+    }
+    for (; at < workload_endpoints(workload); at++) {
+        regions[at] = regions[at - workload->clients];
+    }
+    workload->client_regions = regions;
+}
+
 static void read_clients(struct reader *reader, const cJSON *item, struct workload_config *workload) {
     const cJSON *clients = json_get(item, "clients"), *child;
     uint32_t consumers = workload->consumers.count, least = consumers > 0 ? 0 : 1;
@@ -457,17 +495,7 @@ static void read_clients(struct reader *reader, const cJSON *item, struct worklo
     /* With too many endpoints the run is refused below, so no memory is spent on them here. */
     if (reader->source->problems.count == before &&
         sum + consumers <= SCENARIO_MOST_ENDPOINTS - reader->scenario->endpoint_count) {
-        uint32_t *regions = reader_alloc(reader, (uint64_t)sum + consumers, sizeof *regions), at = 0;
-        cJSON_ArrayForEach(child, clients) {
-            uint32_t region = reader_region(reader, child, true, child->string);
-            for (uint32_t i = 0; i < (uint32_t)child->valuedouble; i++) {
-                regions[at++] = region;
-            }
-        }
-        for (uint32_t i = 0; i < consumers; i++) { /* consumers count as clients */
-            regions[at + i] = regions[i % at];
-        }
-        workload->client_regions = regions;
+        number_clients(reader, clients, workload);
     }
     reader_leave(reader, mark);
 }
@@ -597,7 +625,7 @@ static void read_workload(struct reader *reader, cJSON *item, struct workload_co
     if (is_known) {
         read_feed(reader, item, workload);
     }
-    read_extra_operations(reader, json_get(item, "besides"), workload);
+    read_extra_operations(reader, json_get(item, "extra_operations"), workload);
     if (is_known && has_right_values) {
         check_judged(reader, item, workload);
     }

@@ -1,7 +1,7 @@
 #include "sim/scenario/read/load/usual_feed.h"
 
 #include "sim/base/memory.h"
-#include "sim/scenario/corrections.h"
+#include "sim/scenario/designs.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -120,11 +120,11 @@ static const char *add_replicated_store(cJSON *systems, const cJSON *feed, const
     return store != NULL ? store->string : NULL;
 }
 
-static cJSON *nearest_node_of(const char *system, const struct scenario_version *version) {
+static cJSON *nearest_node_of(const char *system, const struct default_set *defaults) {
     cJSON *use = cJSON_CreateObject();
     cJSON_AddStringToObject(use, "system", system);
     cJSON_AddStringToObject(use, "route", "nearest");
-    json_set_time(use, "avoid_down", version->avoid_down);
+    json_set_time(use, "avoid_down", defaults->avoid_down);
     return use;
 }
 
@@ -143,15 +143,6 @@ static const char *add_system(cJSON *systems, const cJSON *feed, const char *end
     free(name);
     assert(system != NULL);
     return system->string;
-}
-
-static void complete_workload(cJSON *workload, const cJSON *feed, bool is_alone, bool has_usual_graph) {
-    if (is_alone) {
-        fill(workload, "target", cJSON_CreateString(feed->string), 0);
-    }
-    if (has_usual_graph && has_text(workload, "kind", "feed") && member(workload, "keys") == NULL) {
-        fill(workload, "posters", cJSON_Parse(usual_posters), 0);
-    }
 }
 
 /* They take the place of the round guesses. */
@@ -173,43 +164,48 @@ static bool is_own(const cJSON *systems, const cJSON *feed, const char *ending) 
     return is_it;
 }
 
-static void add_disk(const cJSON *root, cJSON *system, const struct scenario_version *version) {
-    if (version->fills_systems && correction_applies(root, "feed-layout")) {
-        fill(fill(system, "disk", cJSON_CreateObject(), 0), "sync", cJSON_Parse(version->disk_sync), 0);
+static void add_disk(cJSON *system, const struct default_set *defaults) {
+    if (defaults->fills_systems) {
+        fill(fill(system, "disk", cJSON_CreateObject(), 0), "sync", cJSON_Parse(defaults->disk_sync), 0);
     }
 }
 
 static void complete_feed(cJSON *root, cJSON *systems, cJSON *feed, const struct scenario *scenario) {
     const bool has_own_store = is_own(systems, feed, "store"), has_own_queue = is_own(systems, feed, "queue");
-    if (scenario->machine.is_stated) {
+    if (!scenario->machine.is_ideal) {
         add_times_of_machine(systems, feed);
     }
     const char *replicated =
-        scenario->version.feeds_read_locally ? add_replicated_store(systems, feed, &scenario->network) : NULL;
+        scenario->defaults.feeds_read_locally ? add_replicated_store(systems, feed, &scenario->network) : NULL;
     const char *store = replicated != NULL ? replicated : add_system(systems, feed, "store", usual_store);
     const char *queue = add_system(systems, feed, "queue", usual_queue);
     if (!has_own_store) {
-        add_disk(root, member(systems, store), &scenario->version);
+        add_disk(member(systems, store), &scenario->defaults);
     }
     if (!has_own_queue) {
-        add_disk(root, member(systems, queue), &scenario->version);
+        add_disk(member(systems, queue), &scenario->defaults);
     }
-    if (scenario->version.feeds_extend_jobs && has_text(member(systems, queue), "model", "queue")) {
+    if (scenario->defaults.feeds_extend_jobs && has_text(member(systems, queue), "model", "queue")) {
         fill(feed, "params", cJSON_Parse(extending_params), 1);
     }
-    cJSON *uses = fill(feed, "uses", cJSON_CreateObject(), 0), *workload;
+    cJSON *uses = fill(feed, "uses", cJSON_CreateObject(), 0);
     for (size_t i = 0; i < STORES; i++) {
         fill(uses, stores[i],
-             replicated != NULL ? nearest_node_of(store, &scenario->version) : cJSON_CreateString(store), 0);
+             replicated != NULL ? nearest_node_of(store, &scenario->defaults) : cJSON_CreateString(store), 0);
     }
     fill(uses, "queue", cJSON_CreateString(queue), 0);
-    const bool is_alone = cJSON_GetArraySize(systems) == 3; /* with its store and its queue */
-    const bool has_usual_graph = member(member(root, "inputs"), "graph") == NULL;
     fill(root, "inputs", cJSON_Parse(usual_inputs), 1);
-    complete_workload(member(root, "workload"), feed, is_alone, has_usual_graph);
-    const cJSON *workloads = member(root, "workloads");
-    cJSON_ArrayForEach(workload, workloads) {
-        complete_workload(workload, feed, is_alone, has_usual_graph);
+    if (cJSON_GetArraySize(systems) == 3) { /* it is alone with its store and its queue */
+        designs_name_target(root, feed->string);
+    }
+}
+
+void usual_feed_choose_posters(const cJSON *root) {
+    const bool has_celebrities = cJSON_GetArraySize(member(member(member(root, "inputs"), "graph"), "celebrities")) > 0;
+    for (cJSON *load = designs_next_workload(root, NULL); load != NULL; load = designs_next_workload(root, load)) {
+        if (has_celebrities && has_text(load, "kind", "feed") && member(load, "keys") == NULL) {
+            fill(load, "posters", cJSON_Parse(usual_posters), 0);
+        }
     }
 }
 
@@ -228,7 +224,7 @@ static bool is_added_name(const char *name, const char *feed) {
 
 void usual_feed_route_posts(const cJSON *root, const struct scenario *scenario, struct workload_config *workload) {
     if (workload->kind != WORKLOAD_FEED || workload->policy.route != ROUTE_NEAREST ||
-        !scenario->version.feeds_read_locally || !correction_applies(root, "feed-layout")) {
+        !scenario->defaults.feeds_read_locally) {
         return;
     }
     const struct system_config *feed = &scenario->systems[workload->target];

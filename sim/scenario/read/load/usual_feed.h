@@ -14,5 +14,7 @@ void usual_feed_route_posts(const cJSON *root, const struct scenario *scenario, 
 /* The name of the feed, if `systems` has nothing but that, its NAME-store and its NAME-queue; else NULL. */
 const char *usual_feed_alone(const cJSON *systems);
 bool usual_feed_has_added(const struct scenario *scenario, uint32_t system); /* it is NAME-store or NAME-queue */
+/* Lets the celebrities of any graph post. Among equally likely posters, a run would hardly ever draw one. */
+void usual_feed_choose_posters(const cJSON *root);
 
 #endif

@@ -5,6 +5,7 @@
 #include "sim/base/extensions.h"
 #include "sim/scenario/designs.h"
 #include "sim/scenario/model_traits.h"
+#include "sim/scenario/places/region_names.h"
 #include "sim/scenario/product/like.h"
 
 #include <string.h>
@@ -54,7 +55,11 @@ static struct homes list_homes(const struct reader *reader) {
     struct homes homes = {.count = 0};
     for (uint32_t region = 0; region < network->region_count && homes.count <= MOST_HOMES; region++) {
         if (network_region_of(network, region) == region && has_clients(reader, region)) {
-            homes.regions[homes.count++] = region;
+            uint32_t at = homes.count++; /* in order, because a home's number decides its keys */
+            for (; at > 0 && regions_compare(network, region, homes.regions[at - 1]) < 0; at--) {
+                homes.regions[at] = homes.regions[at - 1];
+            }
+            homes.regions[at] = region;
         }
     }
     return homes;
@@ -350,15 +355,6 @@ static void expand(struct reader *reader, cJSON *systems, const struct expansion
     cJSON_ReplaceItemInObjectCaseSensitive(systems, name, gateways);
 }
 
-/* With several systems, a workload has to name its target. */
-static void name_targets(cJSON *root, const char *name) {
-    for (cJSON *load = designs_next_workload(root, NULL); load != NULL; load = designs_next_workload(root, load)) {
-        if (cJSON_IsObject(load) && json_get(load, "target") == NULL) {
-            designs_add(load, "target", cJSON_CreateString(name));
-        }
-    }
-}
-
 static void write_out_system(struct reader *reader, cJSON *systems, cJSON *system) {
     struct expansion it = {.network = &reader->scenario->network,
                            .model = find_model(reader, system),
@@ -373,7 +369,7 @@ static void write_out_system(struct reader *reader, cJSON *systems, cJSON *syste
     reader_object(reader, &homes_type, item, &it.survival);
     if (reader->source->problems.count == before && it.model != NULL && can_expand(reader, &it, item)) {
         if (cJSON_GetArraySize(systems) == 1) {
-            name_targets(it.root, system->string);
+            designs_name_target(it.root, system->string);
         }
         expand(reader, systems, &it);
     }

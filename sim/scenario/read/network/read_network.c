@@ -9,7 +9,7 @@ static const struct field path_fields[] = {
     {.name = "latency",
      .type = FIELD_DIST,
      .offset = offsetof(struct path_config, latency),
-     .meaning = "One-way latency, drawn for each message. Default for the network: 0.5 ms; in version 2, "
+     .meaning = "One-way latency, drawn for each message. Default for the network: 0.5 ms; with the usual defaults, "
                 "plus an exponential jitter with a mean of 0.03 ms"},
     {.name = "loss",
      .type = FIELD_SHARE,

@@ -65,7 +65,8 @@ static const struct field regions_fields[] = {
     {.name = "jitter",
      .type = FIELD_DIST,
      .offset = offsetof(struct regions_settings, jitter),
-     .meaning = "Added to each one-way latency within and between regions. Default: 0ms; in version 2, exponential "
+     .meaning = "Added to each one-way latency within and between regions. Default: 0ms with textbook defaults, "
+                "otherwise exponential "
                 "with a mean of 0.03 ms"},
     {.name = "preset",
      .type = FIELD_CUSTOM,

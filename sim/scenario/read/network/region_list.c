@@ -1,7 +1,6 @@
 #include "sim/scenario/read/network/region_list.h"
 
 #include "sim/base/visible.h"
-#include "sim/scenario/corrections.h"
 #include "sim/scenario/read/network/own_sites.h"
 #include "sim/scenario/read/network/round_trip_table.h"
 #include "sim/scenario/read/warnings.h"
@@ -258,8 +257,7 @@ static void replace_text(char **text, const char *by) {
 /* The name of a zone in the spelling of its listed region: "us-east-1a" for "Virginia-a". NULL: it is no such zone. */
 static const char *respell_zone(const struct region_list *list, const char *name, const char *zone_region) {
     const uint32_t region = zone_region != NULL ? region_list_find(list, zone_region) : CONFIG_NO_REGION;
-    if (region == CONFIG_NO_REGION || text_is_same(list->items[region].name, zone_region) ||
-        !correction_applies(list->reader->source->tree, "same-places")) {
+    if (region == CONFIG_NO_REGION || text_is_same(list->items[region].name, zone_region)) {
         return NULL;
     }
     const struct zone_style style = zone_style_of(list->items[region].name);
@@ -381,7 +379,7 @@ static void use_all_names(struct walk walk, const cJSON *designs) {
 void region_list_add_used(struct region_list *list) {
     struct source *source = list->reader->source;
     const bool is_of_search = list->reader->options->designs != NULL; /* which adds its regions as a design */
-    if (source->designs == NULL || is_of_search || !correction_applies(source->tree, "own-regions")) {
+    if (source->designs == NULL || is_of_search) {
         use_all_names((struct walk){.list = list}, source->designs);
         return;
     }

@@ -1,6 +1,5 @@
-/* A product uses the transport that it really has, and a stated machine uses TCP, unless the file says how its messages
- * travel. */
-#include "sim/scenario/corrections.h"
+/* A product uses the transport that it really has, and any machine but the ideal one uses TCP, unless the file says how
+ * its messages travel. */
 #include "sim/scenario/derive.h"
 #include "sim/scenario/product/like.h"
 #include "sim/scenario/read/reader.h"
@@ -49,10 +48,10 @@ static bool gets_tcp(const struct reader *reader, const struct system_config *sy
     if (has_simulated_clients(root, system)) {
         return true;
     }
-    if (reader->scenario->machine.is_stated) {
+    if (!reader->scenario->machine.is_ideal) {
         return system->model->check_system == NULL;
     }
-    return product != NULL && correction_applies(root, "product-transport");
+    return product != NULL;
 }
 
 void transport_fill(struct reader *reader) {

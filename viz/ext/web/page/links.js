@@ -17,7 +17,7 @@ import { pack, unpack } from './packing.js';
  * @property {string} [asked] the figure that the question asks for
  */
 
-const VERSION = 2;
+const VERSION = 3;
 const DAMAGED = 'This link is damaged: its end may be missing.';
 
 /** A path without the folders of its author's machine. @param {string} path */
@@ -45,6 +45,19 @@ function isLink(link) {
         && isList(choices, isIndex) && [places, cells].flatMap(Object.values).every(cell => isList(cell, isIndex) && cell.length === 2);
 }
 
+/** As upgrade_link_text does in sim/scenario/upgrade.c. @param {Link} link @returns {Link} */
+function upgrade(link) {
+    const tokens = [...(link.text ?? '').matchAll(/\/\/.*|\/\*[^]*?\*\/|"(?:[^"\\]|\\.)*"(?:\s*:)?|[{}]/g)];
+    let depth = 0;
+    for (const [token] of tokens) {
+        depth += Number(token === '{') - Number(token === '}');
+        if (depth === 1 && /^"(version|defaults|extends)"\s*:$/.test(token)) return link;
+    }
+    const start = tokens.find(([token]) => token === '{')?.index;
+    if (!link.text || start === undefined) return link;
+    return { ...link, text: `${link.text.slice(0, start + 1)}"defaults": "textbook", ${link.text.slice(start + 1)}` };
+}
+
 /** Throws an error with words for the reader if the link cannot be opened. @param {string} hash @returns {Promise<Link>} */
 export async function readLink(hash) {
     const parts = hash.slice(1).split(','), version = Number(parts[0].match(/^v=(\d+)$/)?.[1] ?? 1);
@@ -53,7 +66,7 @@ export async function readLink(hash) {
     }
     try {
         const link = version === 1 ? await readVersion1(parts) : JSON.parse(await unpacked(parts[1]) ?? '');
-        if (isLink(link)) return link;
+        if (isLink(link)) return version < VERSION ? upgrade(link) : link;
     } catch (cause) {
         throw new Error(DAMAGED, { cause });
     }

@@ -72,7 +72,7 @@ def workbench(name: str, text: str) -> str:
     """The address of a scenario in the workbench, as page/links.js writes it."""
     packer = zlib.compressobj(9, wbits=-15)
     packed = packer.compress(json.dumps({"path": name, "text": text}).encode()) + packer.flush()
-    return f"design/index.html#v=2,{base64.urlsafe_b64encode(packed).decode().rstrip('=')}"
+    return f"design/index.html#v=3,{base64.urlsafe_b64encode(packed).decode().rstrip('=')}"
 
 
 def in_workbench(program: Program, paths: list[str]) -> dict[str, str]:

@@ -1,0 +1,45 @@
+/* Where clients are, if the scenario gives only their number. Without a region they would be next to every node, and
+ * no place on earth is. */
+#include "sim/scenario/defaults/plan.h"
+
+#include "sim/scenario/designs.h"
+
+/* The different regions of the system's nodes, in the order of the nodes. Zones count as their region. */
+static struct fair_places regions_of_nodes(const struct network_config *network, const cJSON *system) {
+    const struct fair_places places = fair_read_places(network, json_get(system, "placement"));
+    const uint32_t nodes = fair_count_of(json_get(system, "nodes"));
+    struct fair_places regions = {.count = 0};
+    for (uint32_t i = 0; i < places.count && (nodes == 0 || i < nodes); i++) {
+        const uint32_t region = network_region_of(network, places.regions[i]);
+        if (!fair_has_place(&regions, region)) {
+            regions.regions[regions.count++] = region;
+        }
+    }
+    return regions;
+}
+
+/* Depends on: the number of clients, and the stated places of their target. */
+void fair_spread_clients(const struct reader *reader) {
+    const struct network_config *network = &reader->scenario->network;
+    const cJSON *root = reader->source->tree;
+    for (cJSON *load = designs_next_workload(root, NULL); load != NULL; load = designs_next_workload(root, load)) {
+        const cJSON *stated = json_get(load, "clients");
+        const struct fair_places regions = regions_of_nodes(network, designs_target_of(root, load));
+        const uint32_t count = stated != NULL ? fair_count_of(stated) : regions.count;
+        if (!cJSON_IsObject(load) || regions.count < 2 || count == 0 ||
+            (stated != NULL && stated->valuedouble != count)) {
+            continue;
+        }
+        cJSON *clients = cJSON_CreateObject();
+        for (uint32_t i = 0; i < regions.count && i < count; i++) {
+            const uint32_t share = count / regions.count + (i < count % regions.count);
+            cJSON_AddNumberToObject(clients, network->regions[regions.regions[i]], share);
+        }
+        designs_place(clients, (stated != NULL ? stated : load)->valueint);
+        if (stated != NULL) {
+            cJSON_ReplaceItemInObjectCaseSensitive(load, "clients", clients);
+        } else {
+            cJSON_AddItemToObject(load, "clients", clients);
+        }
+    }
+}

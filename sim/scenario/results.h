@@ -1,0 +1,10 @@
+/* One number stands for all the rules that make a run's figures: defaults, models, and what a metric means. Baselines
+ * and saved failures state it. Raise it with each release in which an unchanged file gives another result. */
+#ifndef SIM_SCENARIO_RESULTS_H
+#define SIM_SCENARIO_RESULTS_H
+
+enum { RESULTS_NUMBER = 10 };
+
+#define FOUND_BY_HUNT "Found by a hunt with seed " /* begins the answer of a failure that a hunt has saved */
+
+#endif
