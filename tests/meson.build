@@ -337,12 +337,6 @@ test('viz-choice-test_feeds', executable('viz_choice_test_feeds', 'viz/choice/te
 test('viz-choice-test_gallery', executable('viz_choice_test_gallery', 'viz/choice/test_gallery.c', dependencies: [made_facts, models, check_dep]),
   protocol: 'tap', suite: 'quick')
 
-# The table of corrections, and the samples of its revisions.
-test('study-test_corrections', executable('study_test_corrections', 'study/test_corrections.c', dependencies: [simulator, check_dep]),
-  protocol: 'tap', suite: 'quick', env: {'TEST_MANUAL': meson.project_source_root() / 'docs/reference/compatibility.md',
-  'TEST_PRODUCTS': meson.current_source_dir() / 'data/released/product-defaults.json'})
-test('study-corrections', find_program('study/corrections'), args: spacelike, protocol: 'tap', suite: 'quick')
-test('study-corrections-released', find_program('study/corrections'), args: [spacelike, '2a6394f3', '4aa4e889', '2f922c9b', 'ff36eadb'], protocol: 'tap', suite: 'slow')
 
 # Computes the reference figures of results/pbs again.
 test_pbs_table = executable('models_test_pbs_table', 'models/test_pbs_table.c', dependencies: [wars, scenarios, check_dep])
@@ -390,7 +384,6 @@ test('account-summary_cases', find_program('account/summary_cases'), args: space
 test('account-simulated', find_program('account/simulated'), args: spacelike, protocol: 'tap', suite: 'quick')
 test('scenario-defaults-cases', find_program('scenario/defaults/cases'), args: spacelike, protocol: 'tap', suite: 'quick')
 test('scenario-defaults-laws', find_program('scenario/defaults/laws'), args: [spacelike, '1-10'], protocol: 'tap', suite: 'slow')
-test('scenario-defaults-laws-old', find_program('scenario/defaults/laws'), args: [spacelike, 'old'], protocol: 'tap', suite: 'slow')
 test('scenario-defaults-laws-all', find_program('scenario/defaults/laws'), args: [spacelike, '1-200'], protocol: 'tap', suite: 'full')
 test('runs-misleading', find_program('runs/misleading'), args: spacelike, protocol: 'tap', suite: 'quick')
 test('runs-cut_off', find_program('runs/cut_off'), args: spacelike, protocol: 'tap', suite: 'quick')
@@ -467,11 +460,12 @@ scripts = [
   'scenario/own_words',
   'scenario/product_settings',
   'scenario/first_try',
-  'study/revisions',
   'models/corrected_products',
   'models/etcd_members',
   'models/operations',
-  'scenario/versions',
+  'scenario/defaults/sets',
+  'scenario/language',
+  'study/results_number',
   'command/surroundings',
   'command/interrupted',
   'command/base/valid_text',
@@ -500,7 +494,6 @@ scripts = [
   'command/base/unfinished',
   'docs/commands',
   'command/base/plugin',
-  'command/base/released_plugins',
   'scenario/schema',
   'study/released',
   'study/stored',
@@ -615,7 +608,7 @@ test('study-stored_baseline', find_program('study/baseline/stored_baseline'), ar
 test('scenarios', find_program('runs/own_seeds'), args: [spacelike, 'short'], protocol: 'tap',
   suite: 'quick', priority: 15)
 test('scenarios-long', find_program('runs/own_seeds'), args: [spacelike, 'long'], protocol: 'tap', suite: 'slow', priority: 15)
-test('study-released_scripts', find_program('study/released_scripts'), args: spacelike, protocol: 'tap', suite: 'slow')
+test('study-released_commands', find_program('study/released_commands'), args: spacelike, protocol: 'tap', suite: 'slow')
 test('runs-stated_numbers', find_program('runs/stated_numbers'), protocol: 'tap', suite: 'quick')
 test('runs-stated_numbers-all', find_program('runs/stated_numbers'), args: spacelike, protocol: 'tap', suite: 'full')
 test('runs-answers', find_program('runs/answers'), args: spacelike, protocol: 'tap', suite: 'quick')

@@ -28,7 +28,8 @@ static bool read_table(const char *path, const char *listed) {
     const struct scenario_options options = {.models = &fake_models};
     struct text text = {0}, errors = {0};
     text_add(&text,
-             "{\"duration\": \"1s\", \"network\": {\"regions\": {%s\"round_trip\": \"%s\"}}, \"systems\": {\"s\": "
+             "{\"defaults\": \"textbook\", \"duration\": \"1s\", \"network\": {\"regions\": {%s\"round_trip\": "
+             "\"%s\"}}, \"systems\": {\"s\": "
              "{\"model\": \"plain\", \"nodes\": 3, \"placement\": [\"paris-a\", \"ohio\", \"hq\"]}}}",
              listed, path);
     struct scenario *first = scenario_parse(text.bytes, text.length, "fuzz.json", &options, &errors);

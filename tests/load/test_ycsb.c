@@ -13,7 +13,7 @@ static struct run *run;
 static const struct history *run_letter(const char *letter) {
     struct text text = {0}, errors = {0};
     text_add(&text,
-             "{\"title\": \"t\", \"duration\": \"20s\", \"warmup\": \"1s\","
+             "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"20s\", \"warmup\": \"1s\","
              " \"systems\": {\"store\": {\"model\": \"raft\", \"nodes\": 3}},"
              " \"workload\": {\"kind\": \"kv\", \"clients\": 5, \"arrivals\": {\"poisson\": \"500/s\"},"
              " \"ycsb\": \"%s\"}}",

@@ -22,7 +22,7 @@ def scenario_of(model, needs, params):
     usual_faults = [fault(1, 0.8, "crash", "it/1"), fault(2.5, 0.8, "partition", {"isolate": "it/2"})]
     return merged("scenario", {
         "title": model,
-        "duration": "4s",
+        "defaults": "textbook", "duration": "4s",
         "network": {"latency": {"lognormal": {"median": "2ms", "sigma": 0.5}}, "loss": 0.01},
         "systems": {"it": merged("system", {"model": model, "nodes": 3}) | {"params": merged("params", {}) | params}} | merged("others", {}),
         "workload": merged("workload", {"kind": "kv", "target": "it", "clients": 4, "arrivals": {"poisson": "60/s"}, "deadline": "1s",

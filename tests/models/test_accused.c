@@ -7,7 +7,8 @@
 /* The fast queue has the same topic and group as the slow one, whose backlog grows. No message is stuck in the fast
  * queue. */
 static const char two_queues[] =
-    "{\"version\": 1, \"title\": \"t\", \"duration\": \"200s\", \"network\": {\"latency\": \"1ms\"}, \"systems\": "
+    "{\"defaults\": \"textbook\", \"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"200s\", \"network\": "
+    "{\"latency\": \"1ms\"}, \"systems\": "
     "{\"slow\": {\"model\": \"queue\"}, \"fast\": {\"model\": \"queue\"}}, \"workloads\": {"
     "\"slow\": {\"kind\": \"queue\", \"target\": \"slow\", \"clients\": 2, \"consumers\": 1, \"arrivals\": "
     "{\"uniform\": "
@@ -23,7 +24,8 @@ END_TEST
 
 /* After the crash, users who have used up their limit are rejected until the two minutes end. */
 static const char limiter[] =
-    "{\"version\": 1, \"title\": \"t\", \"duration\": \"60s\", \"network\": {\"latency\": \"1ms\"}, \"systems\": {"
+    "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"60s\", \"network\": {\"latency\": \"1ms\"}, "
+    "\"systems\": {"
     "\"limiter\": {\"model\": \"ratelimit\", \"nodes\": 3, \"uses\": {\"store\": \"store\"}, \"params\": {\"where\": "
     "\"store\", \"most\": 50, \"per\": \"2m\"}}, \"store\": {\"model\": \"memory\"}}, \"workload\": {\"kind\": "
     "\"requests\", \"target\": \"limiter\", \"limit\": {\"most\": 50, \"per\": \"2m\"}, \"clients\": 20, \"arrivals\": "
@@ -38,7 +40,8 @@ END_TEST
 
 /* A value of 1 MB takes 80 ms at 100 Mbit/s, whether a client wrote it or the scenario did. */
 #define READS(systems, mix)                                                                                            \
-    "{\"version\": 1, \"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"1ms\", \"bandwidth\": "    \
+    "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"1ms\", "       \
+    "\"bandwidth\": "                                                                                                  \
     "\"100Mbit/s\"}, \"systems\": {" systems "}, \"workload\": {\"kind\": \"kv\", \"clients\": 1, \"arrivals\": "      \
     "{\"uniform\": \"2/s\"}, \"mix\": {" mix "}, \"keys\": {\"uniform\": {\"count\": 1}}, \"value_size\": \"1MB\", "   \
     "\"deadline\": \"10s\"}}"
@@ -60,7 +63,8 @@ END_TEST
 
 /* Consumers take several messages at a time, and send a result for each. */
 static const char results[] =
-    "{\"version\": 1, \"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"1ms\"}, \"systems\": {"
+    "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"1ms\"}, "
+    "\"systems\": {"
     "\"store\": {\"model\": \"log\", \"params\": {\"brokers\": 1, \"replication\": 1, \"min_insync\": 1, \"topics\": "
     "2}}}, "
     "\"workloads\": {\"messages\": {\"kind\": \"log\", \"clients\": 1, \"consumers\": 2, \"arrivals\": {\"uniform\": "
@@ -79,7 +83,8 @@ END_TEST
 /* The backlog is only for replicas that reconnect. A connected replica applies all changes that arrive, however many
  * there are. */
 static const char short_backlog[] =
-    "{\"version\": 1, \"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"1ms\"}, \"systems\": {"
+    "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"1ms\"}, "
+    "\"systems\": {"
     "\"store\": {\"model\": \"memory\", \"nodes\": 3, \"params\": {\"copies\": 1, \"wait\": 1, \"backlog\": 1}}}, "
     "\"workload\": {\"kind\": \"kv\", \"clients\": 4, \"arrivals\": {\"uniform\": \"40/s\"}, \"mix\": {\"write\": 1}, "
     "\"deadline\": \"1s\"}, \"faults\": [{\"partition\": {\"isolate\": \"store/2\"}, \"at\": \"5s\", \"for\": "
@@ -94,15 +99,17 @@ END_TEST
 
 /* After 100 s, both consumers crash with unacknowledged messages. */
 #define DYING_CONSUMERS(bug)                                                                                           \
-    "{\"version\": 1, \"title\": \"t\", \"duration\": \"200s\", \"network\": {\"latency\": \"1ms\"}, \"systems\": "    \
+    "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"200s\", \"network\": {\"latency\": \"1ms\"}, "     \
+    "\"systems\": "                                                                                                    \
     "{\"queue\": {\"model\": \"queue\", \"params\": {\"visibility\": \"20s\", \"bug\": \"" bug "\"}}}, \"workload\": " \
     "{\"kind\": \"queue\", \"clients\": 2, \"consumers\": 2, \"arrivals\": {\"uniform\": \"20/s\"}, \"work\": "        \
     "\"20ms\", "                                                                                                       \
-    "\"lives\": \"100s\", \"absence\": \"1s\"}, \"expect\": [{\"check\": \"no-stuck-messages\"}]}"
+    "\"time_to_crash\": \"100s\", \"downtime\": \"1s\"}, \"expect\": [{\"check\": \"no-stuck-messages\"}]}"
 
 /* Both devices lose their connection for 15 s, and close it after 10 s. */
 #define LOST_STREAMS(bug)                                                                                              \
-    "{\"version\": 1, \"title\": \"t\", \"duration\": \"200s\", \"network\": {\"latency\": \"10ms\"}, \"systems\": {"  \
+    "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"200s\", \"network\": {\"latency\": \"10ms\"}, "    \
+    "\"systems\": {"                                                                                                   \
     "\"shop\": {\"model\": \"rpc\", \"nodes\": 3, \"uses\": {\"store\": \"store\"}, \"params\": {\"updates\": "        \
     "\"stream\", "                                                                                                     \
     "\"bug\": \"" bug                                                                                                  \
@@ -130,7 +137,8 @@ END_TEST
 
 /* No consumer has to read the dead-letter queue, so messages may wait there forever. */
 #define DEAD_LETTERS(params)                                                                                           \
-    "{\"version\": 1, \"title\": \"t\", \"duration\": \"9s\", \"systems\": {\"queue\": {\"model\": \"queue\", "        \
+    "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"9s\", \"systems\": {\"queue\": {\"model\": "       \
+    "\"queue\", "                                                                                                      \
     "\"params\": {" params "}}}, \"workload\": {\"kind\": \"queue\", \"clients\": 2, \"consumers\": 1, \"arrivals\": " \
     "{\"uniform\": \"20/s\"}}}"
 
@@ -145,7 +153,8 @@ END_TEST
 
 /* The leader goes deaf, and its clock is so fast that it stands again before the timer of any other node can fire. */
 static const char deaf_candidate[] =
-    "{\"duration\": \"8s\", \"systems\": {\"store\": {\"model\": \"paxos\", \"nodes\": 3, \"params\": "
+    "{\"defaults\": \"textbook\", \"duration\": \"8s\", \"systems\": {\"store\": {\"model\": \"paxos\", \"nodes\": 3, "
+    "\"params\": "
     "{\"leader_timeout\": [\"210ms\", \"260ms\"], \"first_leader\": 2}, \"clock\": {\"drift_ppm\": [0, 300000, 0]}}}, "
     "\"workload\": {\"kind\": \"kv\", \"clients\": 3, \"arrivals\": {\"poisson\": \"20/s\"}, \"deadline\": \"300ms\"}, "
     "\"faults\": [{\"at\": \"1s\", \"for\": \"6s\", \"partition\": {\"one-way\": {\"from\": [\"store/1\", "

@@ -19,7 +19,7 @@ struct plan {
 static const char *write_scenario(struct text *text, struct plan plan) {
     text_add(
         text,
-        "{\"version\": 1, \"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"1ms\"}, "
+        "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"1ms\"}, "
         "\"inputs\": {\"graph\": {\"users\": 200, %s}}, \"systems\": {"
         "\"feed\": {\"model\": \"feed\", \"nodes\": 3, \"params\": {%s}, \"uses\": {\"timelines\": \"store\", "
         "\"posts\": \"store\", \"follows\": \"store\", \"queue\": \"queue\"%s}}, "

@@ -217,7 +217,8 @@ END_TEST
  * messages forever. */
 START_TEST(a_node_that_wakes_up_to_late_messages_starts_no_storm) {
     static const char scenario[] =
-        "{\"title\": \"t\", \"duration\": \"5s\", \"network\": {\"latency\": {\"lognormal\": {\"median\": \"220us\", "
+        "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"5s\", \"network\": {\"latency\": "
+        "{\"lognormal\": {\"median\": \"220us\", "
         "\"sigma\": 0.3}}, \"duplicate\": 0.1}, \"systems\": {\"q\": {\"model\": \"queue\", \"nodes\": 5, \"disk\": "
         "{\"sync\": {\"exponential\": {\"mean\": \"1.4ms\"}}}, \"params\": {\"visibility\": \"17s\", \"length\": 10, "
         "\"election_timeout\": [\"84ms\", \"170ms\"], \"heartbeat\": \"21ms\", \"snapshot_every\": 1}}}, "

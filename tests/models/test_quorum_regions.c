@@ -21,7 +21,8 @@ static struct run *run_with(int n, const char *params, const char *faults, struc
     struct text text = {0}, errors = {0};
     text_add(
         &text,
-        "{\"version\": 1, \"title\": \"t\", \"duration\": \"10s\", \"warmup\": \"2s\", \"network\": {\"regions\": "
+        "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"10s\", \"warmup\": \"2s\", \"network\": "
+        "{\"regions\": "
         "{\"names\": [\"east\", \"west\"], \"round_trip\": [[\"1ms\", \"40ms\"], [\"40ms\", \"1ms\"]]}},"
         " \"systems\": {\"store\": {\"model\": \"quorum\", \"nodes\": 6, \"placement\": [\"east\", \"west\"],"
         " \"disk\": {\"throughput\": \"1000000GB/s\"}, \"params\": {\"n\": %d, \"placement\": \"regions\", "

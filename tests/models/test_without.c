@@ -24,14 +24,14 @@ static const struct expected cases[] = {
 START_TEST(a_page_does_without) {
     const struct expected *it = &cases[_i];
     char scenario[1024];
-    snprintf(
-        scenario, sizeof scenario,
-        "{\"version\": 1, \"title\": \"t\", \"duration\": \"5s\", \"systems\": {\"pages\": {\"model\": \"station\", "
-        "\"uses\": {\"articles\": \"articles\", \"advice\": \"advice\"}, \"params\": {%s}}, \"articles\": "
-        "{\"model\": \"station\"}, \"advice\": {\"model\": \"station\"}}, \"workload\": {\"kind\": \"requests\", "
-        "\"target\": \"pages\", \"arrivals\": {\"uniform\": \"10/s\"}}, \"faults\": [{\"at\": \"0s\", \"refuse\": "
-        "\"%s\"}]}",
-        it->params, it->refuses);
+    snprintf(scenario, sizeof scenario,
+             "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"5s\", \"systems\": {\"pages\": "
+             "{\"model\": \"station\", "
+             "\"uses\": {\"articles\": \"articles\", \"advice\": \"advice\"}, \"params\": {%s}}, \"articles\": "
+             "{\"model\": \"station\"}, \"advice\": {\"model\": \"station\"}}, \"workload\": {\"kind\": \"requests\", "
+             "\"target\": \"pages\", \"arrivals\": {\"uniform\": \"10/s\"}}, \"faults\": [{\"at\": \"0s\", \"refuse\": "
+             "\"%s\"}]}",
+             it->params, it->refuses);
     double value = whole_run(scenario, 1, it->metric);
     ck_assert_msg(value == it->value, "%s: %g", it->about, value);
 }

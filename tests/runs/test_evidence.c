@@ -41,7 +41,8 @@ static void expect(const char *name, enum verdict verdict, const char *words) {
 #define FEW_KEYS "'arrivals': {'poisson': '100/s'}, 'keys': {'uniform': {'count': 10}}"
 
 START_TEST(workloads_on_the_same_data_are_one_history) {
-    execute("{'title': 't', 'duration': '10s', 'systems': {'store': {'model': 'raft', 'nodes': 3}}, 'workloads': {"
+    execute("{'title': 't', 'defaults': 'textbook', 'duration': '10s', 'systems': {'store': {'model': 'raft', 'nodes': "
+            "3}}, 'workloads': {"
             "'a': {'kind': 'kv', 'clients': 5, " FEW_KEYS "}, 'b': {'kind': 'kv', 'clients': 5, " FEW_KEYS "}},"
             " 'expect': [{'check': 'linearizable'}, {'check': 'causal'}, {'check': 'read-your-writes'}]}");
     expect("linearizable", VERDICT_HOLDS, "");
@@ -53,7 +54,8 @@ END_TEST
 
 #define FRONT(uses, params) "'front': {'model': 'balancer', 'uses': {" uses "}, 'params': {" params "}}"
 #define BEHIND(front, other)                                                                                           \
-    "{'title': 't', 'duration': '10s', 'systems': {" front ", 'one': {'model': 'raft', 'nodes': 3},"                   \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '10s', 'systems': {" front                                     \
+    ", 'one': {'model': 'raft', 'nodes': 3},"                                                                          \
     " 'two': {'model': 'raft', 'nodes': 3}}, 'workloads': {'a': {'kind': 'kv', 'target': 'front', " FEW_KEYS "},"      \
     " 'b': {'kind': 'kv', 'target': '" other "', " FEW_KEYS "}}, 'expect': [{'check': 'linearizable'}]}"
 
@@ -83,7 +85,8 @@ END_TEST
 #define CUT "'faults': [{'at': '5s', 'for': '5s', 'partition': {'groups': [['store/leader'], ['store/followers']]}}]"
 
 START_TEST(writes_lost_behind_a_balancer_are_lost) {
-    execute("{'title': 't', 'duration': '20s', 'systems': {'front': {'model': 'balancer', 'uses': {'servers': "
+    execute("{'title': 't', 'defaults': 'textbook', 'duration': '20s', 'systems': {'front': {'model': 'balancer', "
+            "'uses': {'servers': "
             "'store'}}, " ASYNCHRONOUS
             "}, 'workload': {'kind': 'kv', 'target': 'front', 'until': '15s', 'arrivals': {'poisson': '300/s'},"
             " 'mix': {'write': 1}, 'keys': {'uniform': {'count': 20000}}}, " CUT
@@ -93,7 +96,8 @@ START_TEST(writes_lost_behind_a_balancer_are_lost) {
 END_TEST
 
 #define REPLACED(duration)                                                                                             \
-    "{'title': 't', 'duration': '" duration "', 'systems': {'db': {'model': 'leader', 'nodes': 3, 'params': {"         \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '" duration                                                    \
+    "', 'systems': {'db': {'model': 'leader', 'nodes': 3, 'params': {"                                                 \
     "'replication': 'async', 'failover': 'quorum', 'fencing': false}}}, 'workload': {'kind': 'kv', 'target': 'db',"    \
     " 'clients': 10, 'arrivals': {'poisson': '100/s'}, 'mix': {'write': 1}, 'keys': {'uniform': {'count': 100}}},"     \
     " 'faults': [{'name': 'cut', 'at': '10s', 'for': '10s', 'partition': {'groups': [['db/1', 'clients'],"             \
@@ -117,7 +121,8 @@ START_TEST(without_a_leader_at_the_end_nobody_can_tell_what_is_lost) {
     struct model leaderless = toy_model;
     leaderless.has_leader = true;
     leaderless.peek = peek_nothing;
-    scenario = scenario_of("{'title': 't', 'duration': '5s', 'systems': {'toy': {'model': 'toy', 'nodes': 3, 'params': "
+    scenario = scenario_of("{'title': 't', 'defaults': 'textbook', 'duration': '5s', 'systems': {'toy': {'model': "
+                           "'toy', 'nodes': 3, 'params': "
                            "{'leaders': 1}}}, 'workload': {'kind': 'kv', 'mix': {'write': 1}, 'route': 'random'},"
                            " 'faults': [{'at': '4s', 'crash': 'toy/1'}], 'expect': [{'check': 'no-lost-writes'}]}",
                            1);
@@ -128,7 +133,8 @@ START_TEST(without_a_leader_at_the_end_nobody_can_tell_what_is_lost) {
 END_TEST
 
 START_TEST(an_acknowledged_increment_that_is_gone_was_not_counted_once) {
-    execute("{'title': 't', 'duration': '20s', 'systems': {" ASYNCHRONOUS "}, 'workload': {'kind': 'kv', 'clients': 20,"
+    execute("{'title': 't', 'defaults': 'textbook', 'duration': '20s', 'systems': {" ASYNCHRONOUS
+            "}, 'workload': {'kind': 'kv', 'clients': 20,"
             " 'until': '15s', 'arrivals': {'poisson': '1000/s'}, 'mix': {'increment': 1}, 'keys': {'uniform': "
             "{'count': 5}},"
             " 'route': 'sticky'}, " CUT ", 'expect': [{'check': 'exactly-once'}]}");
@@ -137,7 +143,8 @@ START_TEST(an_acknowledged_increment_that_is_gone_was_not_counted_once) {
 END_TEST
 
 #define NEW_DISK(until)                                                                                                \
-    "{'title': 't', 'duration': '20s', 'systems': {'etcd': {'model': 'raft', 'nodes': 3}}, 'workload': {'kind': 'kv'," \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '20s', 'systems': {'etcd': {'model': 'raft', 'nodes': 3}}, "   \
+    "'workload': {'kind': 'kv',"                                                                                       \
     " 'arrivals': {'poisson': '300/s'}, 'until': '" until "'}, 'faults': [{'at': '8s', 'lose-disk': 'etcd/3'}],"       \
     " 'expect': [{'check': 'convergence'}]}"
 
@@ -152,7 +159,8 @@ START_TEST(an_empty_replica_has_not_converged) {
 END_TEST
 
 START_TEST(copies_in_flight_are_no_violation) {
-    execute("{'title': 't', 'duration': '5s', 'systems': {'store': {'model': 'multileader', 'nodes': 3}}, 'workload': {"
+    execute("{'title': 't', 'defaults': 'textbook', 'duration': '5s', 'systems': {'store': {'model': 'multileader', "
+            "'nodes': 3}}, 'workload': {"
             "'kind': 'kv', 'arrivals': {'poisson': '200/s'}}, 'expect': [{'check': 'convergence'}],"
             " 'faults': [{'at': '4.5s', 'for': '300ms', 'partition': {'isolate': 'store/1'}}]}");
     const struct window *all = measures_find_window(run->measures, "all");
@@ -167,7 +175,8 @@ START_TEST(copies_in_flight_are_no_violation) {
 END_TEST
 
 #define WRITE_BACK(copies, faults)                                                                                     \
-    "{'title': 't', 'duration': '10s', 'systems': {'memory': {'model': 'cache', 'nodes': 2, 'uses': {'store': 'db'},"  \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '10s', 'systems': {'memory': {'model': 'cache', 'nodes': 2, "  \
+    "'uses': {'store': 'db'},"                                                                                         \
     " 'params': {'writes': 'back', 'copies': " copies "}}, 'db': {'model': 'raft', 'nodes': 3}}, 'workload': {'kind':" \
     " 'kv', 'target': 'memory', 'clients': 10, 'arrivals': {'poisson': '300/s'}}, 'faults': [" faults "],"             \
     " 'expect': [{'check': 'no-lost-writes'}]}"
@@ -182,7 +191,8 @@ START_TEST(what_a_cache_has_not_written_back_yet_is_not_lost) {
 END_TEST
 
 START_TEST(a_store_without_requests_after_the_fault_is_not_stuck) {
-    execute("{'title': 't', 'duration': '12s', 'systems': {'store': {'model': 'quorum', 'nodes': 3}}, 'workload': {"
+    execute("{'title': 't', 'defaults': 'textbook', 'duration': '12s', 'systems': {'store': {'model': 'quorum', "
+            "'nodes': 3}}, 'workload': {"
             "'kind': 'kv', 'clients': 6, 'until': '5s', 'arrivals': {'poisson': '200/s'}, 'route': 'random'},"
             " 'faults': [{'at': '4900ms', 'for': '200ms', 'crash': 'all'}], 'expect': [{'check': 'progress'}]}");
     expect("progress", VERDICT_INCONCLUSIVE, "clients sent no requests after the last fault");
@@ -190,7 +200,8 @@ START_TEST(a_store_without_requests_after_the_fault_is_not_stuck) {
 END_TEST
 
 START_TEST(writes_alone_prove_no_consistency) {
-    execute("{'title': 't', 'duration': '5s', 'systems': {'store': {'model': 'raft', 'nodes': 3}}, 'workload': {'kind':"
+    execute("{'title': 't', 'defaults': 'textbook', 'duration': '5s', 'systems': {'store': {'model': 'raft', 'nodes': "
+            "3}}, 'workload': {'kind':"
             " 'kv', 'mix': {'write': 1}}, 'expect': [{'check': 'linearizable'}, {'check': 'no-lost-writes'}]}");
     expect("linearizable", VERDICT_INCONCLUSIVE, "there was nothing to judge");
     expect("no-lost-writes", VERDICT_HOLDS, "");

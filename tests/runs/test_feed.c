@@ -10,14 +10,14 @@
 
 static struct run *run_with(const char *wrong, const char *more, struct scenario **scenario) {
     char text[1000];
-    snprintf(
-        text, sizeof text,
-        "{'title': 't', 'duration': '20s', 'inputs': {'graph': {'users': 50, 'followers': {'power': {'least': 5}}}},"
-        " 'systems': {'feed': {'model': 'toy-feed', 'params': {'wrong': '%s'}}},"
-        " 'workload': {'kind': 'feed', 'clients': 3, 'arrivals': {'poisson': '60/s'}%s,"
-        " 'mix': {'load': 0.5, 'post': 0.3, 'follow': 0.1, 'unfollow': 0.05, 'retract': 0.05}},"
-        " 'expect': [{'check': 'timelines'}]}",
-        wrong, more);
+    snprintf(text, sizeof text,
+             "{'title': 't', 'defaults': 'textbook', 'duration': '20s', 'inputs': {'graph': {'users': 50, 'followers': "
+             "{'power': {'least': 5}}}},"
+             " 'systems': {'feed': {'model': 'toy-feed', 'params': {'wrong': '%s'}}},"
+             " 'workload': {'kind': 'feed', 'clients': 3, 'arrivals': {'poisson': '60/s'}%s,"
+             " 'mix': {'load': 0.5, 'post': 0.3, 'follow': 0.1, 'unfollow': 0.05, 'retract': 0.05}},"
+             " 'expect': [{'check': 'timelines'}]}",
+             wrong, more);
     *scenario = scenario_of(text, 1);
     return run_execute(*scenario, &(struct run_options){0});
 }
@@ -48,7 +48,7 @@ END_TEST
 
 /* A page that was loaded a moment later may lack a post. If the post is old, it counts as lost. */
 START_TEST(users_may_go_on_until_the_end) {
-    static const char *const ends[] = {", 'until': '20s'", ", 'besides': ['18s', '18500ms', '19300ms']"};
+    static const char *const ends[] = {", 'until': '20s'", ", 'extra_operations': ['18s', '18500ms', '19300ms']"};
     struct scenario *scenario;
     struct run *run = run_with("nothing", ends[_i], &scenario);
     const struct check_result *result = result_of(run);

@@ -27,12 +27,12 @@ static uint64_t hash_of_future(struct run *run, const struct snapshot *from, uin
 }
 
 START_TEST(a_future_is_its_number) {
-    struct run *run =
-        begin("{'title': 'futures', 'duration': '2s', 'network': {'latency': {'exponential': {'mean': '1ms'}}},"
-              " 'systems': {'store': {'model': 'raft', 'nodes': 3, 'disk': {'sync': '1ms'}}},"
-              " 'workload': {'kind': 'kv', 'clients': 3, 'arrivals': {'poisson': '100/s'},"
-              "  'mix': {'read': 0.5, 'write': 0.5}}}",
-              SIM_SECOND);
+    struct run *run = begin("{'title': 'futures', 'defaults': 'textbook', 'duration': '2s', 'network': {'latency': "
+                            "{'exponential': {'mean': '1ms'}}},"
+                            " 'systems': {'store': {'model': 'raft', 'nodes': 3, 'disk': {'sync': '1ms'}}},"
+                            " 'workload': {'kind': 'kv', 'clients': 3, 'arrivals': {'poisson': '100/s'},"
+                            "  'mix': {'read': 0.5, 'write': 0.5}}}",
+                            SIM_SECOND);
     struct snapshot *now = run_save(run, NULL);
     uint64_t first = hash_of_future(run, now, 1), second = hash_of_future(run, now, 2);
     ck_assert(first != second);
@@ -44,12 +44,13 @@ END_TEST
 
 /* A branch and a scenario can set the same random seed for the continuation. */
 START_TEST(a_scenario_may_name_its_future) {
-    static const char *const forms[] = {"", "'chance': {'from': '1s', 'seed': 7},"};
+    static const char *const forms[] = {"", "'reseed': {'from': '1s', 'seed': 7},"};
     uint64_t hashes[2];
     for (int i = 0; i < 2; i++) {
         struct text text = {0};
         text_add(&text,
-                 "{'title': 'futures', 'duration': '2s', %s 'network': {'latency': {'exponential': {'mean': '1ms'}}},"
+                 "{'title': 'futures', 'defaults': 'textbook', 'duration': '2s', %s 'network': {'latency': "
+                 "{'exponential': {'mean': '1ms'}}},"
                  " 'systems': {'store': {'model': 'raft', 'nodes': 3, 'disk': {'sync': '1ms'}}},"
                  " 'workload': {'kind': 'kv', 'clients': 3, 'arrivals': {'poisson': '100/s'},"
                  "  'mix': {'read': 0.5, 'write': 0.5}}}",
@@ -78,11 +79,11 @@ static void assert_mean(double sum, double mean) {
 
 /* After three seconds of an exponential wait, the remaining time is distributed like a new wait. */
 START_TEST(the_rest_of_a_random_wait_is_drawn_again) {
-    struct run *run =
-        begin("{'title': 'futures', 'duration': '1000s', 'systems': {'app': {'model': 'station', 'nodes': 1}},"
-              " 'faults': [{'name': 'kill', 'random': {'mean_gap': '10s', 'mean_length': '2s'},"
-              "  'crash': 'app/1'}]}",
-              3 * SIM_SECOND);
+    struct run *run = begin("{'title': 'futures', 'defaults': 'textbook', 'duration': '1000s', 'systems': {'app': "
+                            "{'model': 'station', 'nodes': 1}},"
+                            " 'faults': [{'name': 'kill', 'random': {'mean_gap': '10s', 'mean_length': '2s'},"
+                            "  'crash': 'app/1'}]}",
+                            3 * SIM_SECOND);
     struct snapshot *now = run_save(run, NULL);
     uint32_t before = cluster_occurrence_count(run->cluster);
     double gaps = 0, lengths = 0;
@@ -106,11 +107,11 @@ END_TEST
 
 /* If a fault with a random end is active, its end is drawn again, and the old one is void. */
 START_TEST(a_random_end_is_drawn_again) {
-    struct run *run =
-        begin("{'title': 'futures', 'duration': '10000s', 'systems': {'app': {'model': 'station', 'nodes': 1}},"
-              " 'faults': [{'name': 'kill', 'random': {'mean_gap': '1ms', 'mean_length': '100s'},"
-              "  'crash': 'app/1'}]}",
-              SIM_SECOND);
+    struct run *run = begin("{'title': 'futures', 'defaults': 'textbook', 'duration': '10000s', 'systems': {'app': "
+                            "{'model': 'station', 'nodes': 1}},"
+                            " 'faults': [{'name': 'kill', 'random': {'mean_gap': '1ms', 'mean_length': '100s'},"
+                            "  'crash': 'app/1'}]}",
+                            SIM_SECOND);
     ck_assert_uint_eq(cluster_occurrence_count(run->cluster), 1);
     ck_assert_int_eq(cluster_occurrence(run->cluster, 0)->end, SIM_NEVER);
     struct snapshot *now = run_save(run, NULL);
@@ -133,7 +134,8 @@ END_TEST
 /* If jitter has begun, the new delay ends within the remaining range. */
 START_TEST(jitter_stays_within_its_bounds) {
     struct run *run = begin(
-        "{'title': 'futures', 'duration': '20s', 'systems': {'app': {'model': 'station', 'nodes': 1}},"
+        "{'title': 'futures', 'defaults': 'textbook', 'duration': '20s', 'systems': {'app': {'model': 'station', "
+        "'nodes': 1}},"
         " 'faults': [{'name': 'kill', 'at': '1s', 'jitter': '9s', 'every': '100s', 'for': '1s', 'crash': 'app/1'}]}",
         SIM_SECOND / 2);
     for (sim_time at = SIM_SECOND; cluster_occurrence_count(run->cluster) == 0; at += SIM_SECOND) {

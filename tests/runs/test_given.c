@@ -13,7 +13,7 @@ static struct run *run;
 static void make(const char *params, const char *workload) {
     char text[800];
     snprintf(text, sizeof text,
-             "{'title': 't', 'duration': '20s', 'network': {'latency': '1ms'},"
+             "{'title': 't', 'defaults': 'textbook', 'duration': '20s', 'network': {'latency': '1ms'},"
              " 'systems': {'giver': {'model': 'toy-giver', 'params': {%s}}}, 'workload': {%s},"
              " 'expect': [{'check': '%s'}]}",
              params, workload, strstr(workload, "'limit'") != NULL ? "rate-limit" : "unique-ids");

@@ -34,7 +34,8 @@ static const struct run_check *check_of(const char *name) {
 }
 
 #define TOY(params, expect)                                                                                            \
-    "{'title': 't', 'duration': '10s', 'systems': {'toy': {'model': 'toy', 'nodes': 3, 'params': {" params "}}},"      \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '10s', 'systems': {'toy': {'model': 'toy', 'nodes': 3, "       \
+    "'params': {" params "}}},"                                                                                        \
     " 'expect': [" expect "]}"
 
 #define TWO_LEADERS "'leaders': 2, 'lead_at': '5s'"
@@ -100,7 +101,8 @@ END_TEST
 /* ---- Runs without evidence or without a decision ---- */
 
 START_TEST(a_check_that_looked_at_nothing_is_inconclusive) {
-    execute("{'title': 't', 'duration': '1s', 'systems': {'desk': {'model': 'station', 'nodes': 1}},"
+    execute("{'title': 't', 'defaults': 'textbook', 'duration': '1s', 'systems': {'desk': {'model': 'station', "
+            "'nodes': 1}},"
             " 'workload': {'kind': 'requests'}, 'expect': [{'check': 'election-safety'}]}");
     ck_assert_int_eq(run->verdict, VERDICT_INCONCLUSIVE);
     ck_assert_str_eq(run->expectations[0].detail, "there was nothing to judge: no election among several nodes");
@@ -109,7 +111,8 @@ START_TEST(a_check_that_looked_at_nothing_is_inconclusive) {
 END_TEST
 
 #define DEAF(rate)                                                                                                     \
-    "{'title': 't', 'duration': '4s', 'systems': {'desk': {'model': 'station', 'nodes': 1}}, 'network': {'loss': 1},"  \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '4s', 'systems': {'desk': {'model': 'station', 'nodes': 1}}, " \
+    "'network': {'loss': 1},"                                                                                          \
     " 'workload': {'kind': 'requests', 'arrivals': {'uniform': '" rate "'}}, 'expect': [{'check': 'progress'}]}"
 
 START_TEST(no_progress_of_many_operations_is_violated_and_of_few_inconclusive) {
@@ -122,14 +125,16 @@ START_TEST(no_progress_of_many_operations_is_violated_and_of_few_inconclusive) {
 END_TEST
 
 START_TEST(an_expected_violation_of_what_looked_at_nothing_is_inconclusive) {
-    execute("{'title': 't', 'duration': '1s', 'systems': {'desk': {'model': 'station', 'nodes': 1}},"
+    execute("{'title': 't', 'defaults': 'textbook', 'duration': '1s', 'systems': {'desk': {'model': 'station', "
+            "'nodes': 1}},"
             " 'workload': {'kind': 'requests'}, 'expect': [{'check': 'log-matching', 'is': 'violated'}]}");
     ck_assert_int_eq(run->verdict, VERDICT_INCONCLUSIVE);
 }
 END_TEST
 
 START_TEST(linearizable_without_a_history_of_data_is_inconclusive) {
-    execute("{'title': 't', 'duration': '1s', 'systems': {'desk': {'model': 'station', 'nodes': 1}},"
+    execute("{'title': 't', 'defaults': 'textbook', 'duration': '1s', 'systems': {'desk': {'model': 'station', "
+            "'nodes': 1}},"
             " 'workload': {'kind': 'requests'}, 'expect': [{'check': 'linearizable'}]}");
     ck_assert_int_eq(run->verdict, VERDICT_INCONCLUSIVE);
     ck_assert_str_eq(run->expectations[0].detail,
@@ -139,9 +144,10 @@ START_TEST(linearizable_without_a_history_of_data_is_inconclusive) {
 END_TEST
 
 START_TEST(a_system_that_publishes_nothing_does_not_spoil_the_check_of_another) {
-    execute("{'title': 't', 'duration': '5s', 'systems': {'desk': {'model': 'station', 'nodes': 1},"
-            " 'toy': {'model': 'toy', 'nodes': 3, 'params': {'leaders': 1}}},"
-            " 'expect': [{'check': 'election-safety'}]}");
+    execute(
+        "{'title': 't', 'defaults': 'textbook', 'duration': '5s', 'systems': {'desk': {'model': 'station', 'nodes': 1},"
+        " 'toy': {'model': 'toy', 'nodes': 3, 'params': {'leaders': 1}}},"
+        " 'expect': [{'check': 'election-safety'}]}");
     ck_assert_int_eq(run->verdict, VERDICT_HOLDS);
     for (uint32_t i = 0; i < run->check_count; i++) {
         ck_assert_uint_eq(run->checks[i].system, 1);
@@ -150,7 +156,7 @@ START_TEST(a_system_that_publishes_nothing_does_not_spoil_the_check_of_another) 
 END_TEST
 
 START_TEST(of_two_systems_the_violated_one_counts) {
-    execute("{'title': 't', 'duration': '5s', 'systems': {"
+    execute("{'title': 't', 'defaults': 'textbook', 'duration': '5s', 'systems': {"
             " 'good': {'model': 'toy', 'nodes': 3, 'params': {'leaders': 1}},"
             " 'bad': {'model': 'toy', 'nodes': 3, 'params': {'leaders': 2}}},"
             " 'expect': [{'check': 'election-safety', 'is': 'violated'}]}");
@@ -166,7 +172,7 @@ END_TEST
 
 #define CLIENTS "{'kind': 'kv', 'target': 'store', 'arrivals': {'poisson': '50/s'}}"
 #define TWO_SHOPS(expect)                                                                                              \
-    "{'title': 't', 'duration': '5s', 'systems': {'store': {'model': 'raft', 'nodes': 3}},"                            \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '5s', 'systems': {'store': {'model': 'raft', 'nodes': 3}},"    \
     " 'workloads': {'shop': " CLIENTS ", 'bank': " CLIENTS "}, 'expect': [" expect "]}"
 
 static void expect_labels(const char *const *labels) {
@@ -200,7 +206,7 @@ START_TEST(checks_are_listed_by_what_they_judge_and_some_in_turn) {
 END_TEST
 
 #define RAFT(more)                                                                                                     \
-    "{'title': 't', 'duration': '5s', 'systems': {'store': {'model': 'raft', 'nodes': 3}},"                            \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '5s', 'systems': {'store': {'model': 'raft', 'nodes': 3}},"    \
     " 'workload': {'kind': 'register', 'clients': 10, 'arrivals': {'poisson': '500/s'}}, " more "}"
 
 START_TEST(a_checker_out_of_budget_is_inconclusive) {
@@ -274,7 +280,8 @@ START_TEST(what_a_fault_touched_is_counted_over_its_occurrences) {
 END_TEST
 
 START_TEST(a_partition_that_stopped_no_message_touched_nothing) {
-    execute("{'title': 't', 'duration': '5s', 'systems': {'desk': {'model': 'station', 'nodes': 2}},"
+    execute("{'title': 't', 'defaults': 'textbook', 'duration': '5s', 'systems': {'desk': {'model': 'station', "
+            "'nodes': 2}},"
             " 'faults': [{'name': 'cut', 'at': '1s', 'for': '1s', 'partition': {'isolate': 'desk/1'}}],"
             " 'expect': [{'fault': 'cut', 'touched': {'at_least': 1}}]}");
     ck_assert_int_eq(run->verdict, VERDICT_VIOLATED);

@@ -52,7 +52,7 @@ static double value_of(const struct run *run, const char *name) {
 /* ---- Reads ---- */
 
 static const char *const replicas =
-    "{'title': 'stale', 'duration': '10s', 'network': {'latency': {'uniform': ['1ms', '9ms']}},"
+    "{'title': 'stale', 'defaults': 'textbook', 'duration': '10s', 'network': {'latency': {'uniform': ['1ms', '9ms']}},"
     " 'systems': {'db': {'model': 'quorum', 'nodes': 3, 'params': {'n': 3, 'r': 1, 'w': 1}}},"
     " 'workload': {'kind': 'kv', 'clients': 20, 'arrivals': {'poisson': '9000/s'}, 'deadline': '200ms',"
     "              'mix': {'read': 0.9, 'write': 0.1}, 'keys': {'zipf': {'count': 500, 'exponent': 0.99}}@1},"
@@ -77,7 +77,7 @@ END_TEST
 /* A cache reports each hit, so its metric has more samples than are kept one by one. */
 START_TEST(merging_the_samples_of_a_model_changes_no_result) {
     struct scenario *scenario =
-        scenario_of("{'title': 'hits', 'duration': '28s', 'warmup': '3s',"
+        scenario_of("{'title': 'hits', 'defaults': 'textbook', 'duration': '28s', 'warmup': '3s',"
                     " 'systems': {'cache': {'model': 'cache', 'uses': {'store': 'db'}}, 'db': {'model': 'leader'}},"
                     " 'workload': {'kind': 'kv', 'target': 'cache', 'clients': 10, 'arrivals': {'poisson': '20000/s'}, "
                     "'mix': {'read': 1}},"
@@ -98,7 +98,8 @@ END_TEST
 /* ---- A share of the keys ---- */
 
 static const char *const clicks =
-    "{'title': 'clicks', 'duration': '30s', 'network': {'latency': {'uniform': ['0.1ms', '0.3ms']}}, 'systems': {"
+    "{'title': 'clicks', 'defaults': 'textbook', 'duration': '30s', 'network': {'latency': {'uniform': ['0.1ms', "
+    "'0.3ms']}}, 'systems': {"
     " 'api': {'model': 'service', 'nodes': 2, 'params': {'threads': 4},"
     "         'endpoints': {'click': [{'publish': 'jobs.clicks'}, {'write': 'db.a'}, {'write': 'db.b'}]}},"
     " 'counter': {'model': 'service', 'params': {'threads': 8}, 'consumes': {'jobs.clicks': [@1]}},"
@@ -142,7 +143,7 @@ START_TEST(a_share_of_the_keys_changes_neither_the_run_nor_its_usual_metrics) {
 END_TEST
 
 static const char *const counts =
-    "{'title': 'counts', 'duration': '6s', 'systems': {"
+    "{'title': 'counts', 'defaults': 'textbook', 'duration': '6s', 'systems': {"
     " 'api': {'model': 'service', 'endpoints': {'click': [@1]}}, 'db': {'model': 'leader'}},"
     " 'workload': {'kind': 'api', 'target': 'api', 'clients': 5, 'arrivals': {'poisson': '500/s'}, 'from': '1s',"
     "              'until': '5s', 'keys': {'uniform': {'count': 200}}, 'judged': 0.2},"
@@ -177,7 +178,8 @@ START_TEST(a_share_that_cannot_be_judged_is_refused_once) {
     char text[256];
     struct text errors = {0};
     snprintf(text, sizeof text,
-             "{\"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"db\": {\"model\": \"raft\"}}, %s}",
+             "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"1s\", \"systems\": {\"db\": {\"model\": "
+             "\"raft\"}}, %s}",
              cases[_i][0]);
     ck_assert_ptr_null(scenario_parse(text, strlen(text), "t.json",
                                       &(struct scenario_options){.models = toy_and_registry()}, &errors));
@@ -195,10 +197,10 @@ static size_t bytes_of(struct run *run) {
 
 /* Quantiles are exact for 10,000 operations here, instead of a million. Each operation that is kept takes 72 bytes. */
 START_TEST(a_lean_run_does_not_grow_with_its_length) {
-    struct scenario *scenario =
-        scenario_of("{'title': 'long', 'duration': '500s', 'systems': {'web': {'model': 'station'}},"
-                    " 'workload': {'kind': 'requests', 'clients': 10, 'arrivals': {'poisson': '1000/s'}}}",
-                    1);
+    struct scenario *scenario = scenario_of(
+        "{'title': 'long', 'defaults': 'textbook', 'duration': '500s', 'systems': {'web': {'model': 'station'}},"
+        " 'workload': {'kind': 'requests', 'clients': 10, 'arrivals': {'poisson': '1000/s'}}}",
+        1);
     struct run *run = run_prepare(scenario, &(struct run_options){.is_lean = true});
     run->measures_config.most_exact = 10000;
     run_until(run, 150 * SIM_SECOND);
@@ -220,12 +222,13 @@ static bool note_progress(void *context, const struct run_progress *progress) {
 }
 
 START_TEST(the_progress_has_the_results_so_far) {
-    struct scenario *scenario = scenario_of(
-        "{'title': 'short', 'duration': '20s', 'warmup': '5s', 'network': {'latency': {'uniform': ['1ms', '9ms']}},"
-        " 'systems': {'web': {'model': 'station'}},"
-        " 'workload': {'kind': 'requests', 'clients': 10, 'arrivals': {'poisson': '100/s'}, 'until': '19s',"
-        "              'deadline': '15ms'}}",
-        1);
+    struct scenario *scenario =
+        scenario_of("{'title': 'short', 'defaults': 'textbook', 'duration': '20s', 'warmup': '5s', 'network': "
+                    "{'latency': {'uniform': ['1ms', '9ms']}},"
+                    " 'systems': {'web': {'model': 'station'}},"
+                    " 'workload': {'kind': 'requests', 'clients': 10, 'arrivals': {'poisson': '100/s'}, 'until': '19s',"
+                    "              'deadline': '15ms'}}",
+                    1);
     struct so_far last = {0};
     struct run *run =
         run_execute(scenario, &(struct run_options){.progress = note_progress, .progress_context = &last});

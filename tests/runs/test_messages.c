@@ -13,7 +13,7 @@
 static struct run *run_with(const char *breaks, const char *more, struct scenario **scenario) {
     char text[1000];
     snprintf(text, sizeof text,
-             "{'title': 't', 'duration': '10s', 'network': {'latency': '1ms'},"
+             "{'title': 't', 'defaults': 'textbook', 'duration': '10s', 'network': {'latency': '1ms'},"
              " 'systems': {'queue': {'model': 'toy-queue', 'params': {'breaks': '%s'}}},"
              " 'workload': {'kind': 'queue', 'clients': 2, 'arrivals': {'uniform': '20/s'}, 'until': '8s',"
              " 'keys': {'uniform': {'count': 1}}, 'work': '10ms'%s},"
@@ -79,7 +79,8 @@ START_TEST(messages_that_wait_for_ever_are_found) {
     static const char *const breaks[] = {"nothing", "hides"};
     char text[600];
     snprintf(text, sizeof text,
-             "{'title': 't', 'duration': '80s', 'network': {'latency': '1ms'}, 'systems': {'queue': {'model': "
+             "{'title': 't', 'defaults': 'textbook', 'duration': '80s', 'network': {'latency': '1ms'}, 'systems': "
+             "{'queue': {'model': "
              "'toy-queue', 'params': {'breaks': '%s'}}}, 'workload': {'kind': 'queue', 'clients': 2, 'work': '1ms',"
              " 'arrivals': {'uniform': '20/s'}}, 'expect': [{'check': 'no-stuck-messages'}]}",
              breaks[_i]);
@@ -107,7 +108,7 @@ END_TEST
 static enum verdict judge_transactions(const char *breaks, const char *check) {
     char text[1000];
     snprintf(text, sizeof text,
-             "{'title': 't', 'duration': '10s', 'network': {'latency': '1ms'},"
+             "{'title': 't', 'defaults': 'textbook', 'duration': '10s', 'network': {'latency': '1ms'},"
              " 'systems': {'queue': {'model': 'toy-queue', 'params': {'breaks': '%s'}}},"
              " 'workloads': {'orders': {'kind': 'queue', 'arrivals': {'uniform': '10/s'}, 'until': '8s', 'parts': 3,"
              " 'outcome_topic': 2, 'acknowledge': 'with_outcome'},"
@@ -159,10 +160,11 @@ START_TEST(what_makes_no_sense_is_refused_by_its_reason) {
     char text[600];
     struct text errors = {0};
     struct scenario_options options = {.models = toy_and_registry()};
-    snprintf(text, sizeof text,
-             "{'title': 't', 'duration': '10s', 'systems': {'store': {'model': '%s', 'nodes': 3}},\n"
-             "'workload': {'kind': 'log',\n%s}}",
-             senseless[_i].model, senseless[_i].workload);
+    snprintf(
+        text, sizeof text,
+        "{'title': 't', 'defaults': 'textbook', 'duration': '10s', 'systems': {'store': {'model': '%s', 'nodes': 3}},\n"
+        "'workload': {'kind': 'log',\n%s}}",
+        senseless[_i].model, senseless[_i].workload);
     for (char *at = text; *at != '\0'; at++) {
         *at = *at == '\'' ? '"' : *at;
     }
@@ -185,7 +187,7 @@ START_TEST(a_story_tells_of_consumers_that_crash) {
         char more[80];
         struct scenario *scenario;
         struct story story;
-        snprintf(more, sizeof more, ", 'lives': '%s'", lives[i]);
+        snprintf(more, sizeof more, ", 'time_to_crash': '%s'", lives[i]);
         struct run *run = run_with("nothing", more, &scenario);
         story_tell(run, &story);
         uint32_t lines = 0;
@@ -215,8 +217,9 @@ END_TEST
 /* Messages pile up while consumers are down. They crash in the middle of a batch, when some of it has been handled. */
 START_TEST(a_crash_before_the_acknowledgement_repeats_work_and_one_after_it_loses_work) {
     struct scenario *scenario;
-    const char *lives = ", 'batch': 20, 'lives': {'uniform': ['50ms', '150ms']}, 'absence': '500ms', 'acknowledge': "
-                        "'%s'";
+    const char *lives =
+        ", 'batch': 20, 'time_to_crash': {'uniform': ['50ms', '150ms']}, 'downtime': '500ms', 'acknowledge': "
+        "'%s'";
     char more[200];
     snprintf(more, sizeof more, lives, "after_work");
     struct run *run = run_with("nothing", more, &scenario);
@@ -242,7 +245,7 @@ END_TEST
 
 START_TEST(consumers_that_die_at_once_do_not_stop_time) {
     struct scenario *scenario;
-    struct run *run = run_with("nothing", ", 'lives': {'uniform': ['0s', '0s']}, 'absence': '0s'", &scenario);
+    struct run *run = run_with("nothing", ", 'time_to_crash': {'uniform': ['0s', '0s']}, 'downtime': '0s'", &scenario);
     ck_assert_int_eq(run->ended, 10 * SIM_SECOND);
     finish(run, scenario);
 }

@@ -62,7 +62,7 @@ START_TEST(a_partition_that_changes_its_leader_is_told) {
         "6.239 s kafka/2 discards 2 records that the new leader lacks",
     };
     assert_story(
-        scenario_of("{'title': 't', 'duration': '8s', 'network': {'latency': '5ms'},"
+        scenario_of("{'title': 't', 'defaults': 'textbook', 'duration': '8s', 'network': {'latency': '5ms'},"
                     " 'systems': {'kafka': {'model': 'log', 'nodes': 6, 'params':"
                     "  {'brokers': 3, 'partitions': 3, 'acks': 'leader', 'preferred_after': '5s'}}},"
                     " 'workload': {'kind': 'log', 'clients': 20, 'arrivals': {'poisson': '1000/s'}, 'consumers': 3,"
@@ -101,7 +101,8 @@ START_TEST(a_fault_without_effect_says_so) {
         "3.000 s none: fires timers of cache/1, which has no effect",
     };
     assert_story(
-        scenario_of("{'title': 't', 'duration': '5s', 'systems': {'store': {'model': 'raft', 'nodes': 3},"
+        scenario_of("{'title': 't', 'defaults': 'textbook', 'duration': '5s', 'systems': {'store': {'model': 'raft', "
+                    "'nodes': 3},"
                     "  'cache': {'model': 'cache', 'uses': {'store': 'store'}}},"
                     " 'workload': {'kind': 'kv', 'target': 'cache', 'clients': 2, 'arrivals': {'poisson': '10/s'}},"
                     " 'faults': [{'name': 'early', 'at': '2s', 'fire-timer': {'of': 'store/1', 'timer': 'election'}},"

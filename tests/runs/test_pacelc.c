@@ -12,7 +12,8 @@ static struct run *run;
 
 #define RAFT(clients, partition, expect) STORE("'model': 'raft'", clients, partition, expect)
 #define STORE(model, clients, partition, expect)                                                                       \
-    "{'title': 't', 'duration': '16s', 'warmup': '1s', 'network': {'regions': {'names': ['a', 'b'],"                   \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '16s', 'warmup': '1s', 'network': {'regions': {'names': "      \
+    "['a', 'b'],"                                                                                                      \
     " 'round_trip': [['1ms', '20ms'], ['20ms', '1ms']]}},"                                                             \
     " 'systems': {'store': {" model ", 'nodes': 3, 'placement': ['a', 'a', 'b']}},"                                    \
     " 'workload': {'kind': 'kv', 'target': 'store', 'clients': " clients ", 'arrivals': {'poisson': '200/s'},"         \
@@ -116,7 +117,8 @@ START_TEST(the_summary_and_the_record_bear_the_label) {
 END_TEST
 
 #define STORES(systems, workloads)                                                                                     \
-    "{'title': 't', 'duration': '6s', 'systems': {'cp': {'model': 'raft', 'nodes': 3}" systems "},"                    \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '6s', 'systems': {'cp': {'model': 'raft', 'nodes': 3}" systems \
+    "},"                                                                                                               \
     " 'workloads': {'c': {'kind': 'kv', 'target': 'cp', 'clients': 4, 'arrivals': {'poisson': '50/s'}}" workloads "}," \
     " 'faults': [{'at': '2s', 'for': '2s', 'partition': 'halves'}]}"
 

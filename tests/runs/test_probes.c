@@ -149,7 +149,8 @@ END_TEST
 
 static uint32_t records_of(const char *model, const char *faults) {
     static const char *const SCENARIO =
-        "{'title': 'restarts', 'duration': '200s', 'systems': {'store': {'model': '%s', 'nodes': 4}},"
+        "{'title': 'restarts', 'defaults': 'textbook', 'duration': '200s', 'systems': {'store': {'model': '%s', "
+        "'nodes': 4}},"
         " 'workload': {'kind': 'kv', 'clients': 4, 'arrivals': {'poisson': '20/s'}, 'mix': {'write': 1}}%s}";
     char text[1024];
     snprintf(text, sizeof text, SCENARIO, model, faults);

@@ -15,7 +15,7 @@ enum { RUNS = 20, METRICS = 3 };
 static const char *const metrics[METRICS] = {"request.latency.mean", "queue.wait.mean", "queue.utilisation"};
 
 #define STATION(cores, service)                                                                                        \
-    "{'title': 't', 'duration': '260s', 'warmup': '10s', 'network': {'latency': '0ms'},"                               \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '260s', 'warmup': '10s', 'network': {'latency': '0ms'},"       \
     " 'systems': {'desk': {'model': 'station', 'nodes': 1, 'cores': " cores ", 'service': {'request': " service        \
     "}, 'queue': {'limit': 1000000}}},"                                                                                \
     " 'workload': {'kind': 'requests', 'clients': 20, 'deadline': '100s', 'arrivals': {'poisson': '80/s'}}}"
@@ -68,7 +68,7 @@ static const struct run_check *little_of(const struct run *run) {
 /* Overflowing queues, crashes and pauses with requests waiting and in service, slow cores, several cores, and a
  * warm-up that ends in the middle of all this. */
 #define BUSY(queue, more)                                                                                              \
-    "{'title': 't', 'duration': '30s', 'warmup': '5s', 'network': {'latency': '1ms'},"                                 \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '30s', 'warmup': '5s', 'network': {'latency': '1ms'},"         \
     " 'systems': {'desk': {'model': 'station', 'nodes': 3, 'cores': 2, 'service': {'request': {'exponential': "        \
     "{'mean':"                                                                                                         \
     " '20ms'}}}, 'queue': " queue "}},"                                                                                \
@@ -108,7 +108,7 @@ START_TEST(a_queue_that_is_measured_wrongly_is_found_and_one_that_nothing_waits_
         {BUSY("{'bug': 'late-count'}", ""), true, VERDICT_VIOLATED},
         {BUSY("{'bug': 'late-count'}", " 'expect': [{'check': 'littles-law', 'is': 'violated'}],"), true,
          VERDICT_HOLDS},
-        {"{'title': 't', 'duration': '5s', 'systems': {'desk': {'model': 'station'}},"
+        {"{'title': 't', 'defaults': 'textbook', 'duration': '5s', 'systems': {'desk': {'model': 'station'}},"
          " 'workload': {'kind': 'requests', 'clients': 1, 'arrivals': {'poisson': '50/s'}}}",
          false, VERDICT_HOLDS},
     };

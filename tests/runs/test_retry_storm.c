@@ -25,7 +25,7 @@ static void tear_down(void) {
 /* Four cores that take 40 ms per request serve 100 a second. 60 a second keep them 60% busy; with three attempts each,
  * the load becomes 180 a second. */
 #define DATABASE(retries, rest)                                                                                        \
-    "{'title': 't', 'duration': '60s', 'warmup': '1s', 'network': {'latency': '0.5ms'},"                               \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '60s', 'warmup': '1s', 'network': {'latency': '0.5ms'},"       \
     " 'systems': {'db': {'model': 'station', 'cores': 4, 'service': {'request': '40ms'}, 'queue': {'limit': 200}}},"   \
     " 'workload': {'kind': 'requests', 'clients': 100, 'arrivals': {'uniform': '60/s'}, 'deadline': '3s',"             \
     " 'retries': " retries "}, " rest "}"
@@ -72,7 +72,7 @@ END_TEST
 /* ---- The shop ---- */
 
 #define SHOP                                                                                                           \
-    "{'title': 't', 'duration': '15s', 'warmup': '5s',"                                                                \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '15s', 'warmup': '5s',"                                        \
     " 'network': {'transport': 'tcp', 'regions': {'names': ['a', 'b'],"                                                \
     "   'round_trip': [['0.3ms', '1.2ms'], ['1.2ms', '0.3ms']]}},"                                                     \
     " 'systems': {"                                                                                                    \
@@ -124,7 +124,7 @@ END_TEST
 
 /* The database is the second system, and has two nodes. Each gets 60 requests a second; the first system is idle. */
 #define SECOND_SYSTEM                                                                                                  \
-    "{'title': 't', 'duration': '60s', 'warmup': '1s', 'network': {'latency': '0.5ms'},"                               \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '60s', 'warmup': '1s', 'network': {'latency': '0.5ms'},"       \
     " 'systems': {'idle': {'model': 'station', 'nodes': 2},"                                                           \
     "  'db': {'model': 'station', 'nodes': 2, 'cores': 4, 'service': {'request': '40ms'}, 'queue': {'limit': 200}}},"  \
     " 'workload': {'kind': 'requests', 'target': 'db', 'clients': 100, 'arrivals': {'uniform': '120/s'},"              \

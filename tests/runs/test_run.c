@@ -12,7 +12,7 @@
 #include "tests/check_main.h"
 
 #define RAFT                                                                                                           \
-    "{'title': 'raft', 'duration': '10s', 'warmup': '2s', 'network': {'latency': '1ms'},"                              \
+    "{'title': 'raft', 'defaults': 'textbook', 'duration': '10s', 'warmup': '2s', 'network': {'latency': '1ms'},"      \
     " 'systems': {'store': {'model': 'raft', 'nodes': 3, 'disk': {'sync': '1ms'}}},"                                   \
     " 'workload': {'kind': 'register', 'clients': 4, 'arrivals': {'poisson': '100/s'}},"                               \
     " 'phases': [{'name': 'busy', 'at': '3s', 'for': '1s', 'rate': 2}],"                                               \
@@ -30,7 +30,7 @@ static struct run *run_text(const char *text, uint64_t seed, struct scenario **s
 
 START_TEST(an_operation_takes_exactly_what_its_parts_take) {
     struct scenario *scenario;
-    struct run *run = run_text("{'title': 't', 'duration': '1s', 'network': {'latency': '5ms'},"
+    struct run *run = run_text("{'title': 't', 'defaults': 'textbook', 'duration': '1s', 'network': {'latency': '5ms'},"
                                " 'systems': {'desk': {'model': 'station', 'nodes': 1, 'service': {'request': '3ms'}}},"
                                " 'workload': {'kind': 'requests', 'arrivals': {'closed': {'think': '10ms'}}}}",
                                1, &scenario);
@@ -51,11 +51,12 @@ END_TEST
 
 START_TEST(a_write_of_raft_takes_two_round_trips_and_one_sync) {
     struct scenario *scenario;
-    struct run *run = run_text("{'title': 't', 'duration': '10s', 'warmup': '5s', 'network': {'latency': '2ms'},"
-                               " 'systems': {'store': {'model': 'raft', 'nodes': 3, 'disk': {'sync': '1ms'}}},"
-                               " 'workload': {'kind': 'register', 'arrivals': {'uniform': '10/s'},"
-                               "  'mix': {'write': 1}}}",
-                               1, &scenario);
+    struct run *run = run_text(
+        "{'title': 't', 'defaults': 'textbook', 'duration': '10s', 'warmup': '5s', 'network': {'latency': '2ms'},"
+        " 'systems': {'store': {'model': 'raft', 'nodes': 3, 'disk': {'sync': '1ms'}}},"
+        " 'workload': {'kind': 'register', 'arrivals': {'uniform': '10/s'},"
+        "  'mix': {'write': 1}}}",
+        1, &scenario);
     double low, high;
     const struct window *all = measures_find_window(run->measures, "all");
     ck_assert(measures_value(run->measures, "write.latency.p50", all, &low));
@@ -74,7 +75,7 @@ END_TEST
  * of the pair is down from 4 s to 6 s. The warm-up of 1 s does not count. */
 START_TEST(a_majority_is_up_except_when_half_of_the_nodes_are_down) {
     struct scenario *scenario;
-    struct run *run = run_text("{'title': 't', 'duration': '21s', 'warmup': '1s',"
+    struct run *run = run_text("{'title': 't', 'defaults': 'textbook', 'duration': '21s', 'warmup': '1s',"
                                " 'systems': {'three': {'model': 'station', 'nodes': 3}, 'two': {'model': 'station', "
                                "'nodes': 2}, 'one': {'model': 'station'}},"
                                " 'faults': [{'name': 'a', 'at': '2s', 'for': '3s', 'crash': 'three/1'},"
@@ -163,9 +164,10 @@ static bool stop_at_three(void *context, const struct run_progress *progress) {
 
 START_TEST(the_progress_function_may_stop_a_run) {
     uint32_t calls = 0;
-    struct scenario *scenario = scenario_of("{'title': 't', 'duration': '10s', 'systems': {'desk': {'model': 'station',"
-                                            " 'nodes': 1}}, 'workload': {'kind': 'requests', 'clients': 50}}",
-                                            1);
+    struct scenario *scenario =
+        scenario_of("{'title': 't', 'defaults': 'textbook', 'duration': '10s', 'systems': {'desk': {'model': 'station',"
+                    " 'nodes': 1}}, 'workload': {'kind': 'requests', 'clients': 50}}",
+                    1);
     struct run_options options = {.progress = stop_at_three, .progress_context = &calls};
     struct run *run = run_execute(scenario, &options);
     ck_assert_uint_eq(calls, 3);
@@ -189,7 +191,7 @@ START_TEST(raft_is_deterministic) {
 END_TEST
 
 #define TOY(params)                                                                                                    \
-    "{'title': 't', 'duration': '5s', 'network': {'latency': '1ms', 'bandwidth': '1Gbit/s'},"                          \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '5s', 'network': {'latency': '1ms', 'bandwidth': '1Gbit/s'},"  \
     " 'systems': {'toy': {'model': 'toy', 'nodes': 2, 'params': {" params "}}}}"
 
 START_TEST(a_pure_toy_is_deterministic) {
@@ -271,11 +273,12 @@ END_TEST
 START_TEST(the_story_names_lagging_nodes) {
     struct scenario *scenario;
     struct story story;
-    struct run *run = run_text("{'title': 't', 'duration': '15s', 'systems': {'store': {'model': 'raft', 'nodes': 3}},"
-                               " 'workload': {'kind': 'register', 'clients': 3, 'arrivals': {'poisson': '100/s'}},"
-                               " 'faults': [{'name': 'first', 'at': '2s', 'for': '1s', 'transfer-leader': 'store/1'},"
-                               "            {'name': 'loss', 'at': '5s', 'for': '1s', 'lose-disk': 'store/3'}]}",
-                               1, &scenario);
+    struct run *run = run_text(
+        "{'title': 't', 'defaults': 'textbook', 'duration': '15s', 'systems': {'store': {'model': 'raft', 'nodes': 3}},"
+        " 'workload': {'kind': 'register', 'clients': 3, 'arrivals': {'poisson': '100/s'}},"
+        " 'faults': [{'name': 'first', 'at': '2s', 'for': '1s', 'transfer-leader': 'store/1'},"
+        "            {'name': 'loss', 'at': '5s', 'for': '1s', 'lose-disk': 'store/3'}]}",
+        1, &scenario);
     story_tell(run, &story);
     uint32_t told = 0;
     for (uint32_t i = 0; i < story.count; i++) {
@@ -294,10 +297,11 @@ END_TEST
 START_TEST(a_long_story_keeps_its_beginning_and_end) {
     struct scenario *scenario;
     struct story story;
-    struct run *run = run_text("{'title': 't', 'duration': '100s', 'systems': {'toy': {'model': 'toy', 'nodes': 2}},"
-                               " 'faults': [{'name': 'p', 'at': '10s', 'every': '1s', 'count': 30, 'for': '1ms',"
-                               " 'pause': 'toy/1'}]}",
-                               1, &scenario);
+    struct run *run = run_text(
+        "{'title': 't', 'defaults': 'textbook', 'duration': '100s', 'systems': {'toy': {'model': 'toy', 'nodes': 2}},"
+        " 'faults': [{'name': 'p', 'at': '10s', 'every': '1s', 'count': 30, 'for': '1ms',"
+        " 'pause': 'toy/1'}]}",
+        1, &scenario);
     story_tell(run, &story);
     ck_assert_uint_eq(story.count, STORY_LINES);
     ck_assert_uint_eq(left_out_of(&story), 30 - STORY_LINES);
@@ -312,7 +316,7 @@ END_TEST
 
 /* A pause every second, and a violation in the middle. */
 static const char blinking[] =
-    "{'title': 't', 'duration': '100s', 'systems': {'toy': {'model': 'toy', 'nodes': 2,"
+    "{'title': 't', 'defaults': 'textbook', 'duration': '100s', 'systems': {'toy': {'model': 'toy', 'nodes': 2,"
     "  'params': {'leaders': 2, 'lead_at': '50s'}}},"
     " 'faults': [{'name': 'p', 'at': '10s', 'every': '1s', 'for': '1ms', 'pause': 'toy/1'}]}";
 
@@ -338,7 +342,7 @@ END_TEST
  * end. */
 START_TEST(a_decided_story_has_the_operation_that_the_violation_names) {
     static const char text[] =
-        "{'title': 't', 'duration': '9s', 'network': {'latency': '20ms', 'loss': 0.2},"
+        "{'title': 't', 'defaults': 'textbook', 'duration': '9s', 'network': {'latency': '20ms', 'loss': 0.2},"
         " 'systems': {'store': {'model': 'leader', 'nodes': 3, 'params': {'replication': 'async'}}},"
         " 'workload': {'kind': 'kv', 'clients': 5, 'arrivals': {'poisson': '50/s'}, 'mix': {'write': 1}},"
         " 'faults': [{'name': 'kill', 'at': '4s', 'for': '1s', 'crash': 'leader'}],"
@@ -519,7 +523,8 @@ START_TEST(a_large_run_notes_messages_only_if_it_judges_progress) {
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         char text[400];
         snprintf(text, sizeof text,
-                 "{'title': 't', 'duration': '%s', 'systems': {'store': {'model': 'raft', 'nodes': 3}},"
+                 "{'title': 't', 'defaults': 'textbook', 'duration': '%s', 'systems': {'store': {'model': 'raft', "
+                 "'nodes': 3}},"
                  " 'workload': {'kind': 'register', 'arrivals': {'poisson': '100/s'}}, 'expect': [%s]}",
                  rows[i].duration, rows[i].expect);
         struct scenario *scenario = scenario_of(text, 1);

@@ -11,7 +11,7 @@
 #include "tests/check_main.h"
 
 #define SCENARIO                                                                                                       \
-    "{'title': 'raft', 'duration': '3s', 'warmup': '0.5s', 'outage_after': '200ms',"                                   \
+    "{'title': 'raft', 'defaults': 'textbook', 'duration': '3s', 'warmup': '0.5s', 'outage_after': '200ms',"           \
     " 'network': {'latency': {'lognormal': {'median': '1ms', 'sigma': 0.5}}, 'loss': 0.01, 'duplicate': 0.01},"        \
     " 'systems': {'store': {'model': 'raft', 'nodes': 5, 'disk': {'sync': {'exponential': {'mean': '1ms'}}},"          \
     "  'params': {'snapshot_every': 40, 'snapshot_trailing': 10, 'voters': 4}, 'cores': 2,"                            \
@@ -160,9 +160,10 @@ START_TEST(all_faults_together_are_restored_too) {
 END_TEST
 
 START_TEST(a_violation_that_was_found_is_found_again) {
-    struct scenario *scenario = scenario_of("{'title': 't', 'duration': '2s', 'systems': {'toy': {'model': 'toy',"
-                                            " 'nodes': 3, 'params': {'leaders': 2, 'lead_at': '1s'}}}}",
-                                            1);
+    struct scenario *scenario =
+        scenario_of("{'title': 't', 'defaults': 'textbook', 'duration': '2s', 'systems': {'toy': {'model': 'toy',"
+                    " 'nodes': 3, 'params': {'leaders': 2, 'lead_at': '1s'}}}}",
+                    1);
     struct run *run = run_prepare(scenario, &with_probes);
     run_advance(run, 500 * SIM_MILLISECOND, UINT64_MAX);
     struct snapshot *before = run_save(run, NULL);

@@ -19,7 +19,8 @@ static enum verdict verdict_of(const char *text, bool is_one_of_many) {
 }
 
 #define TOY(params, faults, state)                                                                                     \
-    "{'title': 't', 'duration': '10s', 'systems': {'toy': {'model': 'toy', 'nodes': 3, 'params': {" params "}}},"      \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '10s', 'systems': {'toy': {'model': 'toy', 'nodes': 3, "       \
+    "'params': {" params "}}},"                                                                                        \
     " 'faults': [" faults "], 'expect': [{'sometimes': '" state "'}]}"
 #define REACHES(params, faults, state) ck_assert_int_eq(verdict_of(TOY(params, faults, state), false), VERDICT_HOLDS)
 #define MISSES(params, faults, state)                                                                                  \
@@ -81,7 +82,8 @@ END_TEST
 /* ---- Logs and queues ---- */
 
 #define STORE(crash)                                                                                                   \
-    "{'title': 't', 'duration': '10s', 'systems': {'store': {'model': 'raft', 'nodes': 3, 'params':"                   \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '10s', 'systems': {'store': {'model': 'raft', 'nodes': 3, "    \
+    "'params':"                                                                                                        \
     " {'snapshot_every': 50}}}, 'workload': {'kind': 'kv', 'arrivals': {'uniform': '200/s'}, 'mix': {'write': 1}},"    \
     " 'faults': [" crash "], 'expect': [{'sometimes': '%s'}]}"
 
@@ -100,7 +102,8 @@ START_TEST(a_node_that_was_down_for_long_installs_a_snapshot) {
 END_TEST
 
 #define DESK(limit)                                                                                                    \
-    "{'title': 't', 'duration': '5s', 'systems': {'desk': {'model': 'station', 'service': {'request': '20ms'},"        \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '5s', 'systems': {'desk': {'model': 'station', 'service': "    \
+    "{'request': '20ms'},"                                                                                             \
     " 'queue': {'limit': " limit "}}}, 'workload': {'kind': 'requests', 'clients': 50, 'arrivals': {'uniform':"        \
     " '100/s'}}, 'expect': [{'sometimes': 'queue-full'}]}"
 

@@ -49,7 +49,7 @@ static void check_set(const char *set, const char *expected) {
 }
 
 #define BASE                                                                                                           \
-    "{\"title\": \"base\", \"duration\": \"60s\", \"let\": {\"beat\": \"40ms\"},\n"                                    \
+    "{\"title\": \"base\", \"defaults\": \"textbook\", \"duration\": \"60s\", \"let\": {\"beat\": \"40ms\"},\n"        \
     "\"network\": {\"latency\": {\"lognormal\": {\"median\": \"0.5ms\", \"sigma\": 0.3}}, \"loss\": 0.1},\n"           \
     "\"systems\": {\"store\": {\"model\": \"fake\", \"nodes\": 5, \"params\": {\"heartbeat\": \"$beat\", \"count\": "  \
     "9}}},\n"                                                                                                          \
@@ -97,12 +97,14 @@ START_TEST(a_file_is_merged_over_the_one_it_extends) {
 END_TEST
 
 #define WITH_WORKLOAD(keys)                                                                                            \
-    "{\"title\": \"t\", \"duration\": \"9s\", \"systems\": {\"s\": {\"model\": \"fake\"}},\n"                          \
+    "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"9s\", \"systems\": {\"s\": {\"model\": "           \
+    "\"fake\"}},\n"                                                                                                    \
     "\"workloads\": {\"eu.shop\": {\"kind\": \"kv\", " keys "}}"
 
 START_TEST(both_names_of_a_key_are_one_key) {
     static const char *const sets[] = {"workloads.eu.shop.extra_operations=[\"3s\"]", "reseed.from=2s"};
-    write_file("a.json", WITH_WORKLOAD("\"besides\": [\"1s\"]") ", \"chance\": {\"from\": \"1s\", \"seed\": 7}}");
+    write_file("a.json",
+               WITH_WORKLOAD("\"extra_operations\": [\"1s\"]") ", \"reseed\": {\"from\": \"1s\", \"seed\": 7}}");
     write_file("b.json",
                "{\"extends\": \"a.json\", \"let\": {\"w\": {\"kind\": \"kv\", \"extra_operations\": [\"3s\"]}},\n"
                "\"workloads\": {\"eu.shop\": \"$w\"}, \"reseed\": {\"from\": \"2s\"}}");
@@ -152,11 +154,11 @@ START_TEST(an_extra_operation_can_be_spelt_out) {
 END_TEST
 
 START_TEST(both_names_of_a_key_at_once_are_told) {
-    write_file("a.json", WITH_WORKLOAD("\"extra_operations\": [\"1s\"], \"besides\": [\"1s\"]") "}");
+    write_file("a.json", WITH_WORKLOAD("\"extra_operations\": [\"1s\"], \"extra_operations\": [\"1s\"]") "}");
     ck_assert_ptr_null(read_file("a.json", NULL, 0));
-    check_errors(
-        "a.json:2:41: found both \"besides\" and \"extra_operations\", two names for the same key; expected one "
-        "of them\n");
+    check_errors("a.json:2:41: found both \"extra_operations\" and \"extra_operations\", two names for the same key; "
+                 "expected one "
+                 "of them\n");
 }
 END_TEST
 
@@ -284,7 +286,8 @@ START_TEST(values_are_set_after_extends_and_before_let) {
 END_TEST
 
 START_TEST(a_set_path_reaches_keys_with_dots) {
-    write_file("a.json", "{\"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"s\": {\"model\": \"fake\", "
+    write_file("a.json", "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"1s\", \"systems\": {\"s\": "
+                         "{\"model\": \"fake\", "
                          "\"service\": {\"fake.append\": \"1ms\"}}}}");
     static const char *const sets[] = {"systems.s.service.fake.append=2ms"};
     struct scenario *scenario = read_file("a.json", sets, 1);
@@ -295,7 +298,7 @@ START_TEST(a_set_path_reaches_keys_with_dots) {
 END_TEST
 
 static const char *const named_faults =
-    "{\"title\": \"t\", \"duration\": \"9s\", \"systems\": {\"s\": {\"model\": "
+    "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"9s\", \"systems\": {\"s\": {\"model\": "
     "\"fake\"}}, \"faults\": [{\"name\": \"a\", \"at\": \"1s\", \"crash\": \"all\"}, "
     "{\"name\": \"b\", \"at\": \"2s\", \"crash\": \"all\"}, "
     "{\"name\": \"c\", \"at\": \"3s\", \"crash\": \"all\"}]}";
@@ -317,7 +320,8 @@ START_TEST(a_set_path_names_a_fault_or_takes_it_away) {
 END_TEST
 
 START_TEST(a_set_path_adds_a_key_with_a_dot) {
-    write_file("a.json", "{\"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"s\": {\"model\": \"fake\", "
+    write_file("a.json", "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"1s\", \"systems\": {\"s\": "
+                         "{\"model\": \"fake\", "
                          "\"service\": {\"default\": \"1ms\"}}}}");
     static const char *const sets[] = {"systems.s.service.fake.append=2ms",
                                        "systems.s.service.timer.exponential.mean=3ms"};
@@ -329,7 +333,8 @@ START_TEST(a_set_path_adds_a_key_with_a_dot) {
 END_TEST
 
 START_TEST(a_system_may_be_called_service) {
-    write_file("a.json", "{\"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"service\": {\"model\": \"fake\"}}}");
+    write_file("a.json", "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"1s\", \"systems\": "
+                         "{\"service\": {\"model\": \"fake\"}}}");
     static const char *const sets[] = {"systems.service.disk.sync=1ms", "systems.service.service.fake.append=2ms"};
     struct scenario *scenario = read_file("a.json", sets, 2);
     ck_assert_msg(scenario != NULL, "%s", errors.bytes);
@@ -368,7 +373,8 @@ static const struct {
 };
 
 START_TEST(a_set_path_names_one_of_several_workloads) {
-    write_file("several.json", "{\"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"s\": {\"model\": \"fake\"}}, "
+    write_file("several.json", "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"1s\", \"systems\": "
+                               "{\"s\": {\"model\": \"fake\"}}, "
                                "\"workloads\": {\"shop\": {\"kind\": \"kv\"}, \"eu\": {\"kind\": \"kv\"}}}");
     check_set("workload.clients=3",
               "--set 1:1: workload: the scenario has several workloads; expected a path such as workloads.shop\n");
@@ -397,9 +403,8 @@ END_TEST
 
 START_TEST(names_that_stand_for_too_much_are_refused) {
     struct text text = {0};
-    text_add(
-        &text,
-        "{\"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"s\": {\"model\": \"fake\"}}, \"let\": {\"x\": [0");
+    text_add(&text, "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"1s\", \"systems\": {\"s\": "
+                    "{\"model\": \"fake\"}}, \"let\": {\"x\": [0");
     for (int i = 0; i < 5000; i++) {
         text_add(&text, ",1");
     }
@@ -418,7 +423,8 @@ END_TEST
 
 START_TEST(bad_lines_of_a_trace_are_told) {
     write_file("times.csv", "1\n\n2 parsecs\n0.5\n");
-    write_file("a.json", "{\"title\": \"t\", \"duration\": \"9s\", \"systems\": {\"s\": {\"model\": \"fake\"}}, "
+    write_file("a.json", "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"9s\", \"systems\": {\"s\": "
+                         "{\"model\": \"fake\"}}, "
                          "\"workload\": {\"kind\": \"kv\", \"arrivals\": {\"trace\": \"times.csv\"}}}");
     ck_assert_ptr_null(read_file("a.json", NULL, 0));
     check_errors(

@@ -5,7 +5,8 @@
 
 #include <string.h>
 
-static const char text[] = "{\"version\": 1, \"title\": \"t\", \"duration\": \"9s\", \"network\": {\"latency\": "
+static const char text[] = "{\"defaults\": \"textbook\", \"title\": \"t\", \"defaults\": \"textbook\", \"duration\": "
+                           "\"9s\", \"network\": {\"latency\": "
                            "\"2ms\"}, \"systems\": {\"store\": "
                            "{\"model\": \"fake\", \"nodes\": 3, \"params\": {\"count\": 4}}}, \"workload\": {\"kind\": "
                            "\"kv\", \"clients\": 5, "
@@ -47,7 +48,8 @@ END_TEST
 
 START_TEST(a_distribution_is_scaled_by_its_duration) {
     static const char distributed[] =
-        "{\"title\": \"t\", \"duration\": \"9s\", \"network\": {\"latency\": {\"lognormal\": {\"sigma\": 0.3, "
+        "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"9s\", \"network\": {\"latency\": "
+        "{\"lognormal\": {\"sigma\": 0.3, "
         "\"median\": \"2ms\"}}}, \"systems\": {\"store\": {\"model\": \"fake\", \"nodes\": 3}}, \"workload\": "
         "{\"kind\": \"kv\"}}";
     const struct scenario_options options = {.models = &fake_models};

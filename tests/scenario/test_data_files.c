@@ -28,9 +28,11 @@ static void setup(void) {
     memset(&errors, 0, sizeof errors);
     strcpy(folder, "/tmp/spacelike-test-XXXXXX");
     ck_assert_ptr_nonnull(mkdtemp(folder));
-    write_file("trace.json", "{\"title\": \"t\", \"duration\": \"9s\", \"systems\": {\"s\": {\"model\": \"fake\"}}, "
+    write_file("trace.json", "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"9s\", \"systems\": "
+                             "{\"s\": {\"model\": \"fake\"}}, "
                              "\"workload\": {\"kind\": \"kv\", \"arrivals\": {\"trace\": \"data\"}}}");
-    write_file("graph.json", "{\"title\": \"t\", \"duration\": \"9s\", \"systems\": {\"s\": {\"model\": \"fake\"}}, "
+    write_file("graph.json", "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"9s\", \"systems\": "
+                             "{\"s\": {\"model\": \"fake\"}}, "
                              "\"inputs\": {\"graph\": {\"edges\": \"data\"}}}");
 }
 

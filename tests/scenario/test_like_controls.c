@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-static const char text[] = "{\"title\": \"t\", \"duration\": \"1s\", \"systems\": {"
+static const char text[] = "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"1s\", \"systems\": {"
                            "\"cache\": {\"like\": \"redis-cluster\", \"params\": {\"write_quorum\": 2}}, "
                            "\"db\": {\"like\": \"zookeeper\", \"params\": {\"election_timeout\": [\"3s\", \"4s\"]}}}}";
 

@@ -367,7 +367,7 @@ START_TEST(notes_are_not_in_the_hash_of_a_run) {
         bool is_same_run, has_same_expectations;
     } cases[] = {
         {"{\"title\": \"t\", \"duration\": \"1s\", " REST "}", true, true},
-        {"{\"version\": 1, \"title\": \"u\", \"question\": \"v?\", \"answer\": \"w\", \"size\": \"large\", "
+        {"{\"defaults\": \"textbook\", \"title\": \"u\", \"question\": \"v?\", \"answer\": \"w\", \"size\": \"large\", "
          "\"duration\": \"1s\", " REST ", \"vary\": {\"seed\": [1, 2]}}",
          true, true},
         {"{\"title\": \"t\", \"duration\": \"1s\", " REST ", \"expect\": [{\"check\": \"linearizable\"}]}", true,
@@ -404,7 +404,8 @@ static const struct {
 START_TEST(parameter_takes_a_time_a_range_or_a_distribution) {
     char text[300];
     snprintf(text, sizeof text,
-             "{\"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"s\": {\"model\": \"fake\", \"nodes\": 3, "
+             "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"1s\", \"systems\": {\"s\": {\"model\": "
+             "\"fake\", \"nodes\": 3, "
              "\"params\": {\"times\": %s}}}}",
              times[_i].text);
     struct scenario *small = parse(text);
@@ -415,8 +416,9 @@ START_TEST(parameter_takes_a_time_a_range_or_a_distribution) {
 END_TEST
 
 START_TEST(what_is_not_given_has_its_default) {
-    struct scenario *small = parse("{\"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"s\": {\"model\": "
-                                   "\"fake\", \"nodes\": 3}}, \"workload\": {\"kind\": \"kv\"}}");
+    struct scenario *small =
+        parse("{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"1s\", \"systems\": {\"s\": {\"model\": "
+              "\"fake\", \"nodes\": 3}}, \"workload\": {\"kind\": \"kv\"}}");
     const struct system_config *system = &small->systems[0];
     const struct workload_config *workload = &small->workloads[0];
     const struct fake_params *params = system->params;
@@ -456,7 +458,8 @@ END_TEST
 
 START_TEST(five_regions_of_a_real_cloud_are_shipped) {
     struct scenario *small =
-        parse("{\"title\": \"t\", \"duration\": \"1s\", \"network\": {\"regions\": \"ec2-five\"}, \"systems\": {\"s\": "
+        parse("{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"1s\", \"network\": {\"regions\": "
+              "\"ec2-five\"}, \"systems\": {\"s\": "
               "{\"model\": \"fake\", \"nodes\": 3, \"placement\": [\"us-west\", \"ap-northeast\"]}}}");
     const struct network_config *network = &small->network;
     ck_assert_uint_eq(network->region_count, 5);
@@ -473,7 +476,8 @@ END_TEST
 
 START_TEST(eight_regions_of_another_cloud_are_shipped) {
     struct scenario *small =
-        parse("{\"title\": \"t\", \"duration\": \"1s\", \"network\": {\"regions\": {\"preset\": \"azure-eight\"}}, "
+        parse("{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"1s\", \"network\": {\"regions\": "
+              "{\"preset\": \"azure-eight\"}}, "
               "\"systems\": {\"s\": {\"model\": \"fake\", \"nodes\": 1, \"placement\": [\"west-europe\"]}}}");
     const struct network_config *network = &small->network;
     ck_assert_uint_eq(network->region_count, 8);
@@ -543,9 +547,9 @@ END_TEST
     "\"network\": {\"regions\": {\"names\": [\"us\", \"eu\"], \"round_trip\": [[\"1ms\", \"9ms\"], [\"9ms\", "         \
     "\"1ms\"]]}}"
 #define IN_REGIONS(MODEL, PLACEMENT, CLIENTS)                                                                          \
-    "{\"title\": \"t\", \"duration\": \"1s\", " REGIONS ", \"systems\": {\"a\": {\"model\": \"" MODEL                  \
-    "\", \"nodes\": 2" PLACEMENT "}}, \"workload\": {\"kind\": \"kv\", \"mix\": {\"read\": 1}, \"clients\": " CLIENTS  \
-    "}}"
+    "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"1s\", " REGIONS                                    \
+    ", \"systems\": {\"a\": {\"model\": \"" MODEL "\", \"nodes\": 2" PLACEMENT                                         \
+    "}}, \"workload\": {\"kind\": \"kv\", \"mix\": {\"read\": 1}, \"clients\": " CLIENTS "}}"
 #define PLACED ", \"placement\": [\"us\", \"eu\"]"
 
 START_TEST(clients_in_regions_use_the_nearest_node_without_a_leader) {
@@ -569,10 +573,10 @@ START_TEST(clients_in_regions_use_the_nearest_node_without_a_leader) {
 END_TEST
 
 START_TEST(a_warning_names_its_place) {
-    struct scenario *parsed =
-        parse("{\"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"a\": {\"model\": \"plain\", \"nodes\": 2}}, "
-              "\"workload\": {\"kind\": \"kv\", \"mix\": {\"read\": 1}},\n"
-              "  \"phases\": [{\"name\": \"late\", \"at\": \"0s\", \"for\": \"2s\"}]}");
+    struct scenario *parsed = parse("{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"1s\", \"systems\": "
+                                    "{\"a\": {\"model\": \"plain\", \"nodes\": 2}}, "
+                                    "\"workload\": {\"kind\": \"kv\", \"mix\": {\"read\": 1}},\n"
+                                    "  \"phases\": [{\"name\": \"late\", \"at\": \"0s\", \"for\": \"2s\"}]}");
     ck_assert_ptr_nonnull(strstr(parsed->warnings, ":2:14: warning: the phase \"late\" continues"));
     scenario_free(parsed);
 }

@@ -61,7 +61,7 @@ static void assert_has_no_gap(const struct looked *looked, const struct critical
 /* ---- Segments predicted by theory ---- */
 
 #define QUEUE                                                                                                          \
-    "{'title': 't', 'duration': '30s', 'network': {'latency': '1ms'},"                                                 \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '30s', 'network': {'latency': '1ms'},"                         \
     " 'systems': {'desk': {'model': 'station', 'nodes': 1, 'service': {'request': '10ms'}}},"                          \
     " 'workload': {'kind': 'requests', 'clients': 20, 'deadline': '100s', 'arrivals': {'poisson': '80/s'}}}"
 
@@ -87,7 +87,7 @@ START_TEST(in_a_queue_the_parts_are_what_the_recursion_says) {
 END_TEST
 
 #define RAFT(more, load)                                                                                               \
-    "{'title': 't', 'duration': '20s', 'network': {'latency': '1ms'" more "},"                                         \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '20s', 'network': {'latency': '1ms'" more "},"                 \
     " 'systems': {'store': {'model': 'raft', 'nodes': 3, 'disk': {'sync': '3ms'}}},"                                   \
     " 'workload': {'kind': 'kv', 'clients': 10, 'from': '1s', 'deadline': '2s', 'mix': {'write': 1}," load "}}"
 
@@ -109,7 +109,7 @@ START_TEST(a_lone_write_to_raft_takes_four_messages_and_a_sync) {
 END_TEST
 
 #define POOL                                                                                                           \
-    "{'title': 't', 'duration': '3s', 'network': {'latency': '1ms'},"                                                  \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '3s', 'network': {'latency': '1ms'},"                          \
     " 'systems': {'app': {'model': 'station', 'uses': {'desk': {'system': 'desk', 'pool': 1}}},"                       \
     "             'desk': {'model': 'station', 'service': {'request': '10ms'}}},"                                      \
     " 'workload': {'kind': 'requests', 'target': 'app', 'clients': 3, 'deadline': '1s',"                               \
@@ -140,8 +140,8 @@ END_TEST
 /* ---- Whatever happens ---- */
 
 #define BUSY(network, disk, faults)                                                                                    \
-    "{'title': 't', 'duration': '7s', 'network': {'latency': {'lognormal': {'median': '1ms', 'sigma': 0.5}}" network   \
-    "}, 'systems': {"                                                                                                  \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '7s', 'network': {'latency': {'lognormal': {'median': '1ms', " \
+    "'sigma': 0.5}}" network "}, 'systems': {"                                                                         \
     "  'app': {'model': 'station', 'nodes': 2, 'service': {'request': {'exponential': {'mean': '1ms'}}},"              \
     "          'uses': {'store': {'system': 'store', 'deadline': '1s', 'pool': 3,"                                     \
     "                             'retries': {'attempts': 4, 'timeout': '100ms', 'backoff': '10ms'}}}},"               \

@@ -98,7 +98,7 @@ def run_models(spacelike: Path, real: Json, count: int, folder: Path) -> List[Js
     whole, calm = folder / "model.json", folder / "calm.json"
     folder.mkdir(parents=True, exist_ok=True)
     whole.write_text(json.dumps(scenario))
-    calm.write_text(json.dumps({**scenario, "duration": scenario["faults"][0]["at"], "faults": [],
+    calm.write_text(json.dumps({**scenario, "defaults": "textbook", "duration": scenario["faults"][0]["at"], "faults": [],
                                 "workloads": {"users": scenario["workloads"]["users"]}}))
     runs = []
     for seed in range(scenario["seed"], scenario["seed"] + MOST_SEEDS):

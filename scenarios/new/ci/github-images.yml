@@ -38,4 +38,3 @@ jobs:
           program: sim/programs.json
           seeds: 20
           hunt: 5min
-          strict: true

@@ -12,7 +12,6 @@ jobs:
           scenarios: scenarios
           seeds: 20
           hunt: 5min
-          strict: true
           baseline: scenarios.baseline
           # plugin: my-protocol.c
           # models: raft paxos

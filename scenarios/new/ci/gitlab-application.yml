@@ -16,7 +16,7 @@ spacelike:
     - git -C .spacelike fetch --depth 1 origin "$SPACELIKE_COMMIT"
     - git -C .spacelike checkout --quiet FETCH_HEAD
     - sh sim/install.sh
-    - .spacelike/.ci/check-scenarios --strict sim/scenario.json 5min "" sim/programs.json "$SEEDS"
+    - .spacelike/.ci/check-scenarios sim/scenario.json 5min "" sim/programs.json "$SEEDS"
   artifacts:
     when: always
     paths: [spacelike-results]

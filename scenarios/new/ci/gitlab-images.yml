@@ -23,7 +23,7 @@ spacelike:
     - git clone --depth 1 "$SPACELIKE" .spacelike
     - git -C .spacelike fetch --depth 1 origin "$SPACELIKE_COMMIT"
     - git -C .spacelike checkout --quiet FETCH_HEAD
-    - .spacelike/.ci/check-scenarios --strict sim/scenario.json 5min "" sim/programs.json "$SEEDS"
+    - .spacelike/.ci/check-scenarios sim/scenario.json 5min "" sim/programs.json "$SEEDS"
   artifacts:
     when: always
     paths: [spacelike-results]

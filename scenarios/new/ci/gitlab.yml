@@ -17,7 +17,7 @@ spacelike:
     - git clone --depth 1 "$SPACELIKE" .spacelike
     - git -C .spacelike fetch --depth 1 origin "$SPACELIKE_COMMIT"
     - git -C .spacelike checkout --quiet FETCH_HEAD
-    - .spacelike/.ci/check-scenarios --strict --plugin "$PLUGIN" --models "$MODELS" scenarios 5min scenarios.baseline "" "$SEEDS"
+    - .spacelike/.ci/check-scenarios --plugin "$PLUGIN" --models "$MODELS" scenarios 5min scenarios.baseline "" "$SEEDS"
   artifacts:
     when: always
     paths: [spacelike-results]

@@ -18,7 +18,7 @@ WORK = Path(tempfile.mkdtemp(prefix="spacelike-"))
 atexit.register(shutil.rmtree, WORK)
 ENVIRONMENT = {name: value for name, value in os.environ.items() if not name.startswith("GITHUB_")}
 
-DESK = {"title": "Desk", "duration": "2s", "systems": {"desk": {"model": "station", "nodes": 2, "service": {"request": "2ms"}}},
+DESK = {"title": "Desk", "defaults": "textbook", "duration": "2s", "systems": {"desk": {"model": "station", "nodes": 2, "service": {"request": "2ms"}}},
         "workload": {"kind": "requests", "target": "desk", "clients": 5, "arrivals": {"poisson": "50/s"}}}
 if tap.IS_CORE:  # any system that serves requests will do
     DESK["systems"] = {"desk": {"model": "raft", "nodes": 2}}

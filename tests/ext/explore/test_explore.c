@@ -40,7 +40,7 @@ static const char two_phase[] =
 static struct scenario *read(const char *systems, const char *params) {
     char body[1200], text[1400];
     snprintf(body, sizeof body, systems, params);
-    snprintf(text, sizeof text, "{\"title\": \"small\", \"duration\": \"10s\", %s}", body);
+    snprintf(text, sizeof text, "{\"title\": \"small\", \"defaults\": \"textbook\", \"duration\": \"10s\", %s}", body);
     const struct model_list models = {model_registry, model_registry_count};
     struct text errors = {0};
     struct scenario *scenario =

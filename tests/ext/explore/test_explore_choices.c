@@ -120,7 +120,8 @@ static void expect_choices(struct explorer *explorer, const char *wanted) {
 }
 
 #define LATE                                                                                                           \
-    "{'title':'t','duration':'1s','systems':{'g':{'model':'brittle','nodes':3,'params':{'on':'latency'}}},"            \
+    "{'title':'t','defaults': 'textbook', "                                                                            \
+    "'duration':'1s','systems':{'g':{'model':'brittle','nodes':3,'params':{'on':'latency'}}},"                         \
     "'workload':{'kind':'requests','clients':1,'arrivals':{'uniform':'10/s'}}}"
 
 START_TEST(what_is_left_of_the_bounds_may_happen) {
@@ -181,9 +182,10 @@ END_TEST
 START_TEST(of_what_follows_by_itself_one_comes_first) {
     struct scenario *scenario;
     struct plain_scenario plain;
-    struct explorer *explorer = begin("{'title':'t','duration':'1s','systems':{'g':{'model':'brittle','nodes':4,"
-                                      "'params':{'on':'disk'}}}}",
-                                      &scenario, &plain, (struct explore_bounds){.crashes = 1});
+    struct explorer *explorer =
+        begin("{'title':'t','defaults': 'textbook', 'duration':'1s','systems':{'g':{'model':'brittle','nodes':4,"
+              "'params':{'on':'disk'}}}}",
+              &scenario, &plain, (struct explore_bounds){.crashes = 1});
     struct choices each = choices_of(explorer), only;
     uint64_t least = UINT64_MAX;
     ck_assert_uint_eq(each.count, 3 + 4); /* and four crashes */
@@ -259,8 +261,9 @@ static void count_tree(struct counted *counted, struct place at) {
 }
 
 static struct explored *explore_words(struct place left, uint32_t without, bool has_digest) {
-    struct scenario *scenario = brittle_scenario(
-        "{'title':'t','duration':'1s','systems':{'g':{'model':'brittle','nodes':2,'params':{'on':'nothing'}}}}");
+    struct scenario *scenario =
+        brittle_scenario("{'title':'t','defaults': 'textbook', "
+                         "'duration':'1s','systems':{'g':{'model':'brittle','nodes':2,'params':{'on':'nothing'}}}}");
     const struct system_config *system = scenario->systems;
     struct system_config own = *system;
     struct model silent = *system->model;
@@ -322,8 +325,9 @@ static bool are_equal(const void *params) {
 }
 
 START_TEST(each_saving_leaves_out_as_much_as_it_can) {
-    struct scenario *scenario = brittle_scenario(
-        "{'title':'t','duration':'1s','systems':{'g':{'model':'brittle','nodes':3,'params':{'on':'nothing'}}}}");
+    struct scenario *scenario =
+        brittle_scenario("{'title':'t','defaults': 'textbook', "
+                         "'duration':'1s','systems':{'g':{'model':'brittle','nodes':3,'params':{'on':'nothing'}}}}");
     const struct system_config *system = scenario->systems;
     struct system_config own = *system;
     struct model equal = *system->model;
@@ -432,7 +436,8 @@ static const struct {
 START_TEST(bounds_grow_stage_by_stage) {
     struct text text = {0}, told = {0};
     text_add(&text,
-             "{'title':'t','duration':'9s','systems':{'g':{'model':'brittle','nodes':2,'params':{'on':'%s'}}}%s}",
+             "{'title':'t','defaults': 'textbook', "
+             "'duration':'9s','systems':{'g':{'model':'brittle','nodes':2,'params':{'on':'%s'}}}%s}",
              stages[_i].reason, stages[_i].more);
     struct scenario *scenario = brittle_scenario(text.bytes);
     const struct system_config *system = scenario->systems;

@@ -1,12 +1,12 @@
 /* The parts of an exploration: independent events, the simplified scenario, known states, and a scenario that
  * reproduces a violation. */
 #include "sim/ext/explore/search/explore_internal.h"
-#include "sim/scenario/corrections.h"
 #include "tests/search/trial/brittle.h"
 
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/scenario/results.h"
 #include "tests/check_main.h"
 
 /* ---- Independent events ---- */
@@ -56,7 +56,8 @@ static void expect_plain(const struct path_config *path) {
 
 START_TEST(every_system_and_link_loses_what_only_takes_time) {
     struct scenario *scenario = brittle_scenario(
-        "{'title':'t','duration':'1s','network':{'bandwidth':'1Mbit/s','loss':0.1,'duplicate':0.1,'transport':'tcp',"
+        "{'title':'t','defaults': 'textbook', "
+        "'duration':'1s','network':{'bandwidth':'1Mbit/s','loss':0.1,'duplicate':0.1,'transport':'tcp',"
         "'links':[{'from':'a','to':'b','bandwidth':'1Mbit/s'},{'from':'b','to':'a','loss':0.2,'duplicate':0.2}],"
         "'messages':{'brittle.ping':{'loss':0.1},'brittle.asked':{'duplicate':0.3}}},'systems':{"
         "'a':{'model':'brittle','bandwidth':'1Mbit/s','disk':{'sync':'3ms'},'service':{'default':'1ms'}},"
@@ -181,7 +182,7 @@ static const struct {
      "'messages':{'brittle.ping':{'latency':'1ms'}}},'systems':{'h':{'model':'brittle','disk':{'sync':'10us'},"
      "'clock':{'drift_ppm':-999999}},'g':{'model':'brittle','nodes':2,'params':{'on':'crash'},"
      "'disk':{'sync':'10us'},'clock':{'drift_ppm':-999999}}},"
-     "'duration':'13ms','faults':[{'at':'2ms','for':'2ms','crash':'g/2'},"
+     "'defaults': 'textbook', 'duration':'13ms','faults':[{'at':'2ms','for':'2ms','crash':'g/2'},"
      "{'at':'6ms','fire-timer':{'of':'g/2','timer':'back'}},{'at':'8ms','for':'2ms','crash':'g/1'},"
      "{'at':'12ms','fire-timer':{'of':'g/1','timer':'back'}}],'expect':[{'check':'election-safety'}]}"},
     /* With a message that takes 1 ms, a step takes 4 ms. The message is delayed accordingly. */
@@ -196,6 +197,7 @@ static const struct {
      "'messages':{'brittle.ping':{'latency':'1ms'}}},'systems':{'h':{'model':'brittle','disk':{'sync':'10us'},"
      "'clock':{'drift_ppm':-999999}},'g':{'model':'brittle','nodes':2,'params':{'on':'latency'},"
      "'disk':{'sync':'10us'},'clock':{'drift_ppm':-999999}}},"
+     "'defaults': 'textbook', "
      "'duration':'13ms','faults':[{'at':'7.9999ms','for':'200ns','degrade':{'from':'g/1','to':'g/2',"
      "'delay':'3ms'}},{'at':'4ms','fire-timer':{'of':'g/2','timer':'late'}},"
      "{'at':'8ms','fire-timer':{'of':'g/1','timer':'ping'}}],'expect':[{'check':'election-safety'}]}"},
@@ -210,6 +212,7 @@ static const struct {
      "'messages':{'brittle.ping':{'latency':'1ms'}}},'systems':{'h':{'model':'brittle','disk':{'sync':'10us'},"
      "'clock':{'drift_ppm':-999999}},'g':{'model':'brittle','nodes':2,'params':{'on':'disk'},"
      "'disk':{'sync':'10us'},'clock':{'drift_ppm':-999999}}},"
+     "'defaults': 'textbook', "
      "'duration':'4.05001ms','faults':[{'at':'100ns','for':'4.030006ms','slow-disk':{'of':'g/2',"
      "'times':1000000000}},{'at':'2.020004ms','fire-timer':{'of':'g/2','timer':'slow'}}],"
      "'expect':[{'check':'election-safety'}]}"},
@@ -235,6 +238,7 @@ static const struct {
      "'disk':{'sync':'10us'},'clock':{'drift_ppm':-999999}}},"
      "'workloads':{'one':{'kind':'kv','target':'g','clients':2,'route':'key','mix':{'write':1},"
      "'keys':{'uniform':{'count':1}},'arrivals':{'trace':['4ms','15.999ms','16ms','27.999ms','28ms']}}},"
+     "'defaults': 'textbook', "
      "'duration':'37ms','faults':[{'at':'15.9989ms','for':'200ns','degrade':{'from':'clients','loss':1}},"
      "{'at':'27.9989ms','for':'200ns','degrade':{'from':'clients','loss':1}},"
      "{'at':'3.9999ms','for':'200ns','degrade':{'from':'clients','to':'g/1','delay':'3ms'}},"
@@ -248,13 +252,14 @@ static const struct {
 
 START_TEST(the_shortest_order_that_breaks_something_is_written) {
     struct text text = {0}, written = {0}, steps = {0};
-    text_add(&text,
-             "{'title':'t','question':'q','duration':'9s','network':{'latency':'1ms','loss':0.1,"
-             "'links':[{'from':'h','to':'g/1','latency':'2ms','loss':0.5}],"
-             "'messages':{'brittle.ping':{'latency':'1ms','duplicate':0.5}}},"
-             "'systems':{'h':{'model':'brittle'},"
-             "'g':{'model':'brittle','nodes':2,'params':{'on':'%s'},'service':{'default':'1ms'}}}%s}",
-             found[_i].reason, found[_i].more);
+    text_add(
+        &text,
+        "{'title':'t','question':'q','defaults': 'textbook', 'duration':'9s','network':{'latency':'1ms','loss':0.1,"
+        "'links':[{'from':'h','to':'g/1','latency':'2ms','loss':0.5}],"
+        "'messages':{'brittle.ping':{'latency':'1ms','duplicate':0.5}}},"
+        "'systems':{'h':{'model':'brittle'},"
+        "'g':{'model':'brittle','nodes':2,'params':{'on':'%s'},'service':{'default':'1ms'}}}%s}",
+        found[_i].reason, found[_i].more);
     struct scenario *scenario = brittle_scenario(text.bytes);
     struct explored *explored = calloc(1, sizeof *explored);
     explore_scenario(
@@ -270,8 +275,8 @@ START_TEST(the_shortest_order_that_breaks_something_is_written) {
     ck_assert(explored->is_written && explored->is_shortest && !explored->is_whole);
     ck_assert_uint_eq(explored->judged, 1u << INVARIANT_ELECTION_SAFETY | 1u << INVARIANT_LEADER_COMPLETENESS);
     cJSON *root = cJSON_Parse(written.bytes);
-    ck_assert_double_eq(cJSON_GetNumberValue(cJSON_GetObjectItemCaseSensitive(root, "revision")), corrections_newest());
-    cJSON_DeleteItemFromObjectCaseSensitive(root, "revision");
+    ck_assert_double_eq(cJSON_GetNumberValue(cJSON_GetObjectItemCaseSensitive(root, "results")), RESULTS_NUMBER);
+    cJSON_DeleteItemFromObjectCaseSensitive(root, "results");
     char *line = brittle_line(root);
     ck_assert_str_eq(line, found[_i].written);
     free(line);
@@ -286,7 +291,8 @@ END_TEST
 
 /* The first node became leader before the search started, and there have been no probes since. */
 START_TEST(what_was_said_before_is_not_judged) {
-    struct scenario *scenario = brittle_scenario("{'title':'t','duration':'9s','systems':{'g':{'model':'brittle'}}}");
+    struct scenario *scenario =
+        brittle_scenario("{'title':'t','defaults': 'textbook', 'duration':'9s','systems':{'g':{'model':'brittle'}}}");
     struct explored *explored = calloc(1, sizeof *explored);
     explore_scenario(scenario, &(struct explore_options){.bounds = {.timeouts = 1}, .most_states = 100}, explored);
     ck_assert(explored->is_whole && explored->is_merged && !explored->has_come_far);

@@ -11,7 +11,7 @@
 
 /* A desk that serves a request in 10 ms, and is down for one second in ten. */
 #define DESK                                                                                                           \
-    "{'title': 't', 'duration': '12s', 'network': {'latency': '1ms'},"                                                 \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '12s', 'network': {'latency': '1ms'},"                         \
     " 'systems': {'desk': {'model': 'station', 'service': {'request': '10ms'}, 'clock': {'offset': '-5ms'}}},"         \
     " 'workload': {'kind': 'requests', 'clients': 20, 'deadline': '500ms', 'until': '10s',"                            \
     "              'arrivals': {'uniform': '50/s'}},"                                                                  \

@@ -39,7 +39,7 @@ static void assert_calls(const char *text, uint32_t index, bool with_side_calls,
 }
 
 #define SHOP(network, params, systems)                                                                                 \
-    "{'title': 't', 'duration': '2s', 'network': {'latency': '1ms'" network "}, 'systems': {"                          \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '2s', 'network': {'latency': '1ms'" network "}, 'systems': {"  \
     " 'app': {'model': 'station', 'params': {" params "}, 'uses': {'quick': 'quick', 'slow': 'slow'}},"                \
     " 'slow': {'model': 'station', 'cores': 2, 'service': {'request': '30ms'}}," systems "},"                          \
     " 'workload': {'kind': 'requests', 'target': 'app', 'clients': 2, 'deadline': '1s',"                               \
@@ -99,7 +99,7 @@ END_TEST
 /* The first attempt times out after 20 ms. Its reply arrives at 33 ms, when the operation is already at its next call.
  */
 START_TEST(an_attempt_with_a_late_reply_is_shown_once) {
-    assert_calls("{'title': 't', 'duration': '2s', 'network': {'latency': '1ms'}, 'systems': {"
+    assert_calls("{'title': 't', 'defaults': 'textbook', 'duration': '2s', 'network': {'latency': '1ms'}, 'systems': {"
                  " 'app': {'model': 'station', 'uses': {'db': {'system': 'db', 'route': 'round-robin', 'retries':"
                  "     {'attempts': 2, 'timeout': '20ms', 'backoff': '1ms', 'jitter': 'none'}}, 'mail': 'mail'}},"
                  " 'db': {'model': 'station', 'nodes': 2, 'service': {'request': '3ms'}},"

@@ -8,7 +8,7 @@
 
 /* Requests come at the given times to a desk that replies after 12 ms. It is scraped every 15 s. */
 #define DESK(times, faults)                                                                                            \
-    "{'title': 't', 'duration': '60s', 'network': {'latency': '1ms'},"                                                 \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '60s', 'network': {'latency': '1ms'},"                         \
     " 'systems': {'desk': {'model': 'station', 'service': {'request': '10ms'}}},"                                      \
     " 'workload': {'kind': 'requests', 'deadline': '1s', 'arrivals': {'trace': [" times "]}}, 'faults': [" faults "]}"
 

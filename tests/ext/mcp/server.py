@@ -6,7 +6,7 @@ import sys
 from pathlib import Path
 
 PROGRAM = str(Path(sys.argv[1]).resolve())
-STALE = {"title": "Two copies, one is asked", "seed": 1, "duration": "2s",
+STALE = {"title": "Two copies, one is asked", "seed": 1, "defaults": "textbook", "duration": "2s",
          "systems": {"db": {"model": "quorum", "nodes": 3, "params": {"r": 1, "w": 1}}},
          "workload": {"kind": "register", "arrivals": {"poisson": "50/s"}},
          "expect": [{"check": "linearizable"}]}

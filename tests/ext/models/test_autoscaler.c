@@ -34,7 +34,8 @@ static double count_servers(const struct expected *expected, const char *warm_up
     struct text text = {0};
     text_add(
         &text,
-        "{\"title\": \"t\", \"warmup\": \"%s\", \"duration\": \"%s\", \"network\": {\"latency\": \"1us\"}, "
+        "{\"title\": \"t\", \"warmup\": \"%s\", \"defaults\": \"textbook\", \"duration\": \"%s\", \"network\": "
+        "{\"latency\": \"1us\"}, "
         "\"systems\": {\"front\": {\"model\": \"balancer\", \"uses\": {\"servers\": \"web\"}, \"params\": "
         "{\"policy\": \"round_robin\", \"scale_every\": \"1s\", \"warm_up\": \"%s\", \"drain\": \"0s\", %s}}, "
         "\"web\": {\"model\": \"station\", \"nodes\": 30, \"service\": {\"request\": \"10ms\"}}}, "
@@ -63,7 +64,8 @@ END_TEST
 /* Of six servers, one is down and five share 0.14 cores. If the sixth is busy, 1.14 cores at 25% need five. */
 START_TEST(a_server_that_is_down_counts_as_busy) {
     const char *scenario =
-        "{\"title\": \"t\", \"warmup\": \"11s\", \"duration\": \"20s\", \"network\": {\"latency\": \"1us\"}, "
+        "{\"title\": \"t\", \"warmup\": \"11s\", \"defaults\": \"textbook\", \"duration\": \"20s\", \"network\": "
+        "{\"latency\": \"1us\"}, "
         "\"systems\": {\"front\": {\"model\": \"balancer\", \"uses\": {\"servers\": \"web\"}, \"params\": "
         "{\"policy\": \"round_robin\", \"scale_every\": \"1s\", \"warm_up\": \"200ms\", \"drain\": \"0s\", " QUARTER
         "2, \"scale_down_after\": \"2s\"}}, "
@@ -75,7 +77,8 @@ START_TEST(a_server_that_is_down_counts_as_busy) {
 END_TEST
 
 START_TEST(a_window_needs_a_target) {
-    whole_run_refused("{\"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"front\": {\"model\": \"balancer\", "
+    whole_run_refused("{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"1s\", \"systems\": {\"front\": "
+                      "{\"model\": \"balancer\", "
                       "\"params\": {\"scale_down_after\": \"1s\"}}}}",
                       "expected cpu or load");
 }

@@ -10,12 +10,13 @@
 /* Runs a scenario with these `systems`. Clients send 100 requests a second to "front" for 10 s. */
 static struct run *run_with(const char *systems, const char *faults, struct scenario **scenario) {
     struct text text = {0}, errors = {0};
-    text_add(&text,
-             "{\"version\": 1, \"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"1ms\"},"
-             " \"systems\": %s, \"faults\": %s, \"workload\": {\"kind\": \"requests\", \"target\": \"front\", "
-             "\"clients\": 4,"
-             " \"arrivals\": {\"uniform\": \"100/s\"}, \"until\": \"10s\", \"deadline\": \"5s\"}}",
-             systems, faults);
+    text_add(
+        &text,
+        "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"1ms\"},"
+        " \"systems\": %s, \"faults\": %s, \"workload\": {\"kind\": \"requests\", \"target\": \"front\", "
+        "\"clients\": 4,"
+        " \"arrivals\": {\"uniform\": \"100/s\"}, \"until\": \"10s\", \"deadline\": \"5s\"}}",
+        systems, faults);
     struct model_list list = {model_registry, model_registry_count};
     struct scenario_options reading = {.models = &list};
     *scenario = scenario_parse(text.bytes, text.length, "test.json", &reading, &errors);

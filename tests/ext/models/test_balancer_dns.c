@@ -33,15 +33,15 @@ static const struct expected cases[] = {
 START_TEST(clients_follow_a_name) {
     const struct expected *it = &cases[_i];
     char scenario[1024];
-    snprintf(
-        scenario, sizeof scenario,
-        "{\"version\": 1, \"title\": \"t\", \"duration\": \"310s\", \"warmup\": \"%s\", \"network\": {\"latency\": "
-        "\"1ms\"}, \"systems\": {\"names\": {\"model\": \"balancer\", \"params\": {\"layer\": \"dns\", "
-        "\"check_every\": \"10s\", %s}, \"uses\": {\"servers\": \"app\"}}, \"app\": {\"model\": \"station\", "
-        "\"nodes\": 2}}, \"workload\": {\"kind\": \"requests\", \"target\": \"names\", \"clients\": 2000, "
-        "\"arrivals\": {\"uniform\": \"200/s\"}, \"until\": \"%s\"}, \"faults\": [{\"at\": \"105s\", "
-        "\"crash\": \"app/1\"}]}",
-        it->from, it->params, it->until);
+    snprintf(scenario, sizeof scenario,
+             "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"310s\", \"warmup\": \"%s\", \"network\": "
+             "{\"latency\": "
+             "\"1ms\"}, \"systems\": {\"names\": {\"model\": \"balancer\", \"params\": {\"layer\": \"dns\", "
+             "\"check_every\": \"10s\", %s}, \"uses\": {\"servers\": \"app\"}}, \"app\": {\"model\": \"station\", "
+             "\"nodes\": 2}}, \"workload\": {\"kind\": \"requests\", \"target\": \"names\", \"clients\": 2000, "
+             "\"arrivals\": {\"uniform\": \"200/s\"}, \"until\": \"%s\"}, \"faults\": [{\"at\": \"105s\", "
+             "\"crash\": \"app/1\"}]}",
+             it->from, it->params, it->until);
     double served = whole_run(scenario, 1, "request.availability");
     ck_assert_msg(served >= it->served - it->off && served <= it->served + it->off, "%s: %g", it->about, served);
 }

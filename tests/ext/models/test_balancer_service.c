@@ -92,7 +92,8 @@ START_TEST(a_balancer_keeps_its_word) {
     char scenario[2048];
     snprintf(
         scenario, sizeof scenario,
-        "{\"version\": 1, \"title\": \"t\", \"duration\": \"20s\", \"warmup\": \"5s\", \"network\": {\"latency\": "
+        "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"20s\", \"warmup\": \"5s\", \"network\": "
+        "{\"latency\": "
         "\"1ms\"}, \"systems\": {\"front\": {\"model\": \"balancer\", \"uses\": {\"servers\": \"desks\", \"reads\": "
         "\"readers\"}, \"params\": {%s}}, \"desks\": {\"model\": \"station\", \"nodes\": 4}, \"readers\": {\"model\": "
         "\"station\"}}, \"faults\": [%s], \"workload\": {\"target\": \"front\", \"deadline\": \"50ms\"%s%s%s}}",
@@ -114,7 +115,8 @@ START_TEST(servers_that_are_well_again_serve_again) {
     static const char *const bugs[] = {"none", "L01"};
     char scenario[1024];
     snprintf(scenario, sizeof scenario,
-             "{\"title\": \"t\", \"duration\": \"15s\", \"systems\": {\"front\": {\"model\": \"balancer\", \"uses\": "
+             "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"15s\", \"systems\": {\"front\": "
+             "{\"model\": \"balancer\", \"uses\": "
              "{\"servers\": \"desks\"}, \"params\": {\"check_every\": \"100ms\", \"panic\": 0, \"bug\": \"%s\"}}, "
              "\"desks\": {\"model\": \"station\", \"nodes\": 2}}, \"faults\": [{\"at\": \"5s\", \"for\": \"2s\", "
              "\"crash\": [\"desks/1\", \"desks/2\"]}], \"workload\": {\"kind\": \"requests\", \"target\": \"front\", "
@@ -135,7 +137,8 @@ START_TEST(requests_go_to_a_hanging_server_until_the_third_check_has_failed) {
         char scenario[1024];
         snprintf(
             scenario, sizeof scenario,
-            "{\"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"0ms\"}, \"systems\": {\"front\": "
+            "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"20s\", \"network\": {\"latency\": "
+            "\"0ms\"}, \"systems\": {\"front\": "
             "{\"model\": \"balancer\", \"uses\": {\"servers\": \"desks\"}, \"params\": {\"policy\": \"round_robin\", "
             "\"check_every\": \"1s\"%s}}, \"desks\": {\"model\": \"station\", \"nodes\": 10}}, \"faults\": [{\"at\": "
             "\"5.5s\", \"pause\": \"desks/1\"}], \"workload\": {\"kind\": \"requests\", \"target\": \"front\", "
@@ -151,7 +154,8 @@ END_TEST
  * at 10, 11 and 12 s, is killed at 12.5 s, and serves again from 17.5 s on. */
 START_TEST(a_server_that_is_too_slow_is_restarted) {
     static const char scenario[] =
-        "{\"title\": \"t\", \"duration\": \"30s\", \"network\": {\"latency\": \"0ms\"}, \"systems\": {\"front\": "
+        "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"30s\", \"network\": {\"latency\": \"0ms\"}, "
+        "\"systems\": {\"front\": "
         "{\"model\": \"balancer\", \"uses\": {\"servers\": \"desks\"}, \"params\": {\"policy\": \"round_robin\", "
         "\"liveness_every\": \"1s\", \"liveness_timeout\": \"500ms\", \"liveness_start_up\": \"5s\"}}, \"desks\": "
         "{\"model\": \"station\", \"nodes\": 2, \"service\": {\"request\": \"100ms\"}}}, \"faults\": [{\"at\": "
@@ -174,7 +178,8 @@ START_TEST(dead_servers_stay_out_when_a_shallow_check_ignores_the_database) {
         char scenario[1024];
         snprintf(
             scenario, sizeof scenario,
-            "{\"title\": \"t\", \"duration\": \"25s\", \"warmup\": \"20s\", \"systems\": {\"nginx\": {\"model\": "
+            "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"25s\", \"warmup\": \"20s\", \"systems\": "
+            "{\"nginx\": {\"model\": "
             "\"balancer\", \"uses\": {\"servers\": \"app\"}, \"params\": {\"check_every\": \"1s\", \"check\": "
             "\"%s\"}}, \"app\": {\"model\": \"station\", \"nodes\": 6, \"uses\": {\"postgres\": \"postgres\"}}, "
             "\"postgres\": {\"model\": \"leader\", \"params\": {\"failover\": \"never\"}}}, \"faults\": [{\"at\": "
@@ -197,7 +202,8 @@ START_TEST(every_store_replies_to_calls_on_behalf_of_a_client) {
         char scenario[512];
         snprintf(
             scenario, sizeof scenario,
-            "{\"version\": 1, \"title\": \"t\", \"duration\": \"10s\", \"warmup\": \"5s\", \"systems\": {\"front\": "
+            "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"10s\", \"warmup\": \"5s\", \"systems\": "
+            "{\"front\": "
             "{\"model\": \"balancer\", \"uses\": {\"servers\": \"store\"}}, \"store\": {\"model\": \"%s\", \"nodes\": "
             "%d}}, \"workload\": {\"kind\": \"kv\", \"target\": \"front\", \"arrivals\": {\"uniform\": \"50/s\"}}}",
             model->name, model->is_single ? 1 : 3);

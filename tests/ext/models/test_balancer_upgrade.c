@@ -63,7 +63,8 @@ START_TEST(a_version_takes_over_or_goes) {
     char scenario[2000];
     snprintf(
         scenario, sizeof scenario,
-        "{\"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"1ms\"}, \"systems\": {"
+        "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"20s\", \"network\": {\"latency\": \"1ms\"}, "
+        "\"systems\": {"
         "\"front\": {\"model\": \"balancer\", \"uses\": {\"servers\": \"old\", \"next\": \"new\"}, \"params\": "
         "{\"upgrade_at\": \"2s\", \"upgrade_look\": \"1s\", \"warm_up\": \"1s\", \"drain\": \"500ms\", %s}},"
         "\"old\": {\"model\": \"station\", \"nodes\": 4, \"service\": {\"request\": \"1ms\"}},"
@@ -82,7 +83,7 @@ END_TEST
  * not understand them. The limits are 4 standard deviations of 4000 requests. */
 START_TEST(versions_that_do_not_know_each_other_fail_as_often_as_they_meet) {
     static const char *const scenario =
-        "{\"title\": \"t\", \"duration\": \"40s\", \"systems\": {"
+        "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"40s\", \"systems\": {"
         "\"front\": {\"model\": \"balancer\", \"uses\": {\"servers\": \"old\", \"next\": \"new\"}, \"params\": {%s}},"
         "\"old\": {\"model\": \"station\", \"nodes\": 2, \"uses\": {\"data\": \"data\"}, \"params\": {\"speaks\": 1}},"
         "\"new\": {\"model\": \"station\", \"nodes\": 1, \"uses\": {\"data\": \"data\"}, \"params\": {\"speaks\": 2}},"

@@ -21,16 +21,17 @@ struct plan {
 /* Returns the metric after a run of 20 s. Clients read and write from 1 s on. */
 static double measure(struct plan plan, const char *metric) {
     struct text text = {0};
-    text_add(&text,
-             "{\"version\": 1, \"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"1ms\"}, "
-             "\"systems\": {\"memory\": {\"model\": \"cache\", \"nodes\": %d, \"uses\": {\"store\": %s}, "
-             "\"params\": {%s}}, " DATABASE "}, \"faults\": [%s], \"workload\": {\"kind\": \"kv\", \"target\": "
-             "\"memory\", \"clients\": 20, \"arrivals\": {\"poisson\": \"%s\"}, \"mix\": %s, \"keys\": %s, "
-             "\"existing_keys\": %d, \"from\": \"1s\", \"until\": \"18s\", \"deadline\": \"2s\"}}",
-             plan.nodes > 0 ? plan.nodes : 1, plan.store != NULL ? plan.store : "\"data\"", plan.params,
-             plan.faults != NULL ? plan.faults : "", plan.rate != NULL ? plan.rate : "200/s",
-             plan.mix != NULL ? plan.mix : "{\"read\": 1}",
-             plan.keys != NULL ? plan.keys : "{\"uniform\": {\"count\": 1}}", plan.existing_keys);
+    text_add(
+        &text,
+        "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"1ms\"}, "
+        "\"systems\": {\"memory\": {\"model\": \"cache\", \"nodes\": %d, \"uses\": {\"store\": %s}, "
+        "\"params\": {%s}}, " DATABASE "}, \"faults\": [%s], \"workload\": {\"kind\": \"kv\", \"target\": "
+        "\"memory\", \"clients\": 20, \"arrivals\": {\"poisson\": \"%s\"}, \"mix\": %s, \"keys\": %s, "
+        "\"existing_keys\": %d, \"from\": \"1s\", \"until\": \"18s\", \"deadline\": \"2s\"}}",
+        plan.nodes > 0 ? plan.nodes : 1, plan.store != NULL ? plan.store : "\"data\"", plan.params,
+        plan.faults != NULL ? plan.faults : "", plan.rate != NULL ? plan.rate : "200/s",
+        plan.mix != NULL ? plan.mix : "{\"read\": 1}", plan.keys != NULL ? plan.keys : "{\"uniform\": {\"count\": 1}}",
+        plan.existing_keys);
     double value = whole_run(text.bytes, 1, metric);
     text_free(&text);
     return value;
@@ -88,7 +89,8 @@ START_TEST(every_store_holds_data_at_the_start) {
         char scenario[768];
         snprintf(
             scenario, sizeof scenario,
-            "{\"title\": \"t\", \"duration\": \"10s\", \"systems\": {\"front\": {\"model\": \"cache\", \"params\": "
+            "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"10s\", \"systems\": {\"front\": "
+            "{\"model\": \"cache\", \"params\": "
             "{\"stampede\": \"lock\"}, \"uses\": {\"store\": \"store\"}}, \"store\": {\"model\": \"%s\", \"nodes\": "
             "%d}}, \"workload\": {\"kind\": \"kv\", \"target\": \"front\", \"mix\": {\"read\": 1}, \"keys\": " TEN
             ", \"arrivals\": {\"uniform\": \"100/s\"}, \"from\": \"5s\"}}",
@@ -218,7 +220,8 @@ END_TEST
 /* The store runs at a tenth of its capacity. The backlog from its downtime does not keep it from serving new writes. */
 START_TEST(a_store_that_was_down_serves_again_within_a_second) {
     static const char scenario[] =
-        "{\"title\": \"t\", \"duration\": \"70s\", \"systems\": {\"redis\": {\"model\": \"cache\", \"uses\": "
+        "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"70s\", \"systems\": {\"redis\": {\"model\": "
+        "\"cache\", \"uses\": "
         "{\"store\": "
         "{\"system\": \"postgres\", \"retries\": {\"attempts\": 3, \"timeout\": \"300ms\"}}}}, \"postgres\": "
         "{\"model\": "
@@ -237,7 +240,8 @@ END_TEST
  * once, while readers of other keys need it too. */
 START_TEST(a_store_that_was_down_serves_readers_while_a_cache_writes_back) {
     static const char scenario[] =
-        "{\"title\": \"t\", \"duration\": \"70s\", \"warmup\": \"50s\", \"systems\": {\"redis\": {\"model\": "
+        "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"70s\", \"warmup\": \"50s\", \"systems\": "
+        "{\"redis\": {\"model\": "
         "\"cache\", \"params\": {\"writes\": \"back\"}, \"uses\": {\"store\": {\"system\": \"postgres\", "
         "\"retries\": {\"attempts\": 3, \"timeout\": \"300ms\"}}}}, \"postgres\": {\"model\": \"leader\", "
         "\"service\": {\"request\": \"10ms\"}, \"params\": {\"failover\": \"never\"}}}, \"workload\": {\"kind\": "

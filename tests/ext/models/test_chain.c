@@ -496,7 +496,8 @@ END_TEST
 /* Node 5 joins, and crashes before it has everything that its predecessor sent. It restarts with an empty log. */
 START_TEST(a_new_member_that_loses_its_log_gets_it_again) {
     static const char scenario[] =
-        "{\"version\": 1, \"title\": \"t\", \"duration\": \"11.87s\", \"systems\": {\"store\": {\"model\": \"chain"
+        "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"11.87s\", \"systems\": {\"store\": {\"model\": "
+        "\"chain"
         "\", \"nodes\": 5, \"params\": {\"lease\": \"420ms\"}}}, \"workload\": {\"clients\": 1, \"kind\": \"kv\", "
         "\"keys\": {\"uniform\": {\"count\": 1}}, \"arrivals\": {\"trace\": [\"81.337902ms\", \"294.694841ms\","
         " \"9.336886494s\", \"9.540563108s\", \"9.865249083s\", \"9.96393556s\", \"10.280070911s\"]}}, \"exp"

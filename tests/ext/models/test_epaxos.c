@@ -157,7 +157,8 @@ START_TEST(clients_wait_for_the_nearest_fast_quorum) {
     char text[1024];
     snprintf(
         text, sizeof text,
-        "{\"title\": \"t\", \"duration\": \"20s\", \"network\": {\"regions\": \"ec2-five\"}, \"systems\": {\"store\": "
+        "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"20s\", \"network\": {\"regions\": "
+        "\"ec2-five\"}, \"systems\": {\"store\": "
         "{\"model\": \"epaxos\", \"nodes\": 5, \"placement\": [\"us-east\", \"us-west\", \"eu-west\", "
         "\"ap-northeast\", \"ap-southeast\"], \"params\": {\"recovery_timeout\": [\"1s\", \"2s\"]}}}, \"workload\": "
         "{\"kind\": \"kv\", \"clients\": {\"%s\": 1}, \"arrivals\": {\"poisson\": \"10/s\"}, \"mix\": {\"write\": 1}, "

@@ -179,7 +179,8 @@ START_TEST(push_takes_as_many_rounds_as_an_epidemic) {
     }
     for (uint64_t seed = 0; seed < RUNS; seed++) {
         found[seed] =
-            whole_run("{\"title\": \"t\", \"duration\": \"40s\", \"network\": {\"latency\": \"10ms\"}, \"systems\": "
+            whole_run("{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"40s\", \"network\": "
+                      "{\"latency\": \"10ms\"}, \"systems\": "
                       "{\"g\": {\"model\": \"gossip\", \"nodes\": 100, \"params\": {\"mode\": \"push\", "
                       "\"aligned\": true}}}, \"workload\": {\"kind\": \"kv\", \"target\": \"g\", \"clients\": 1, "
                       "\"arrivals\": {\"uniform\": \"1/s\"}, \"from\": \"200ms\", \"until\": \"1s\", \"mix\": "
@@ -203,7 +204,8 @@ START_TEST(rumors_die_out_as_published) {
     double heard[SEEDS], told[SEEDS];
     char text[700];
     snprintf(text, sizeof text,
-             "{\"title\": \"t\", \"duration\": \"40s\", \"network\": {\"latency\": \"10ms\"}, \"systems\": {\"g\": "
+             "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"40s\", \"network\": {\"latency\": "
+             "\"10ms\"}, \"systems\": {\"g\": "
              "{\"model\": \"gossip\", \"nodes\": 1000, \"params\": {\"mode\": \"push\", \"aligned\": true, "
              "\"period\": \"1s\", \"spreading\": \"rumor\", \"k\": %d}}}, \"workload\": {\"kind\": \"kv\", \"target\": "
              "\"g\", \"clients\": 1, \"arrivals\": {\"uniform\": \"1/s\"}, \"from\": \"200ms\", \"until\": \"1s\", "

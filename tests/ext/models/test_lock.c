@@ -19,16 +19,17 @@ struct plan {
 /* Each client has its own application, and increments one key through it from the first second on. */
 static double measure(struct plan plan, const char *metric) {
     struct text text = {0};
-    text_add(&text,
-             "{\"version\": 1, \"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"1ms\"}, "
-             "\"systems\": {\"app\": {\"model\": \"lock\", \"nodes\": %d, \"uses\": {\"resource\": \"data\", "
-             "\"locks\": \"locks\"}, \"params\": {\"work\": %s, %s}}, \"locks\": {%s}, "
-             "\"data\": {\"model\": \"memory\", \"nodes\": 1, \"params\": {\"remember\": true}}}, "
-             "\"faults\": [%s], \"workload\": {\"kind\": \"lock\", \"target\": \"app\", \"clients\": %d, "
-             "\"route\": \"sticky\", \"arrivals\": {\"closed\": {\"think\": \"1ms\"}}, "
-             "\"from\": \"1s\", \"until\": \"15s\", \"deadline\": \"10s\"}}",
-             plan.clients, plan.work != NULL ? plan.work : "\"10ms\"", plan.params, plan.locks,
-             plan.faults != NULL ? plan.faults : "", plan.clients);
+    text_add(
+        &text,
+        "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"1ms\"}, "
+        "\"systems\": {\"app\": {\"model\": \"lock\", \"nodes\": %d, \"uses\": {\"resource\": \"data\", "
+        "\"locks\": \"locks\"}, \"params\": {\"work\": %s, %s}}, \"locks\": {%s}, "
+        "\"data\": {\"model\": \"memory\", \"nodes\": 1, \"params\": {\"remember\": true}}}, "
+        "\"faults\": [%s], \"workload\": {\"kind\": \"lock\", \"target\": \"app\", \"clients\": %d, "
+        "\"route\": \"sticky\", \"arrivals\": {\"closed\": {\"think\": \"1ms\"}}, "
+        "\"from\": \"1s\", \"until\": \"15s\", \"deadline\": \"10s\"}}",
+        plan.clients, plan.work != NULL ? plan.work : "\"10ms\"", plan.params, plan.locks,
+        plan.faults != NULL ? plan.faults : "", plan.clients);
     double value = whole_run(text.bytes, 1, metric);
     text_free(&text);
     return value;
@@ -141,7 +142,8 @@ START_TEST(system_that_will_not_do_is_refused_with_the_reason) {
     struct text text = {0};
     text_add(
         &text,
-        "{\"version\": 1, \"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"app\": {\"model\": \"lock\", "
+        "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"app\": {\"model\": "
+        "\"lock\", "
         "\"uses\": {%s}, \"params\": {\"lock\": \"%s\"}}, \"etcd\": {\"model\": \"raft\", \"nodes\": 3}, \"data\": "
         "{\"model\": \"memory\"}}, \"workload\": {\"kind\": \"lock\", \"target\": \"app\"}}",
         refusals[_i].uses, refusals[_i].lock);

@@ -77,7 +77,7 @@ static struct reading run_readers(bool has_sessions, const char *faults) {
     struct text text = {0}, errors = {0};
     struct reading outcome = {0};
     text_add(&text,
-             "{\"title\": \"t\", \"duration\": \"15s\", \"faults\": [%s], \"systems\": {"
+             "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"15s\", \"faults\": [%s], \"systems\": {"
              "\"log\": {\"model\": \"log\", \"nodes\": 3, \"params\": {\"topics\": 2, \"poll_interval\": \"300s\", "
              "\"rebalance_timeout\": \"300s\", \"commit_interval\": \"2s\"}}, "
              "\"readers\": {\"model\": \"reader\", \"nodes\": 2, \"uses\": {\"log\": \"log\"}, "

@@ -8,7 +8,8 @@ static double measure(const char *params, const char *nodes, const char *duratio
                       const char *metric) {
     struct text text = {0};
     text_add(&text,
-             "{\"title\": \"t\", \"duration\": \"%s\", \"network\": {\"latency\": \"1ms\"}, \"systems\": {"
+             "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"%s\", \"network\": {\"latency\": "
+             "\"1ms\"}, \"systems\": {"
              "\"shop\": {\"model\": \"outbox\", \"nodes\": %s, \"params\": {%s}, "
              "\"uses\": {\"orders\": \"db\", \"events\": \"queue\", \"shipments\": \"db\"}}, "
              "\"db\": {\"model\": \"memory\", \"nodes\": 1}, "
@@ -73,7 +74,8 @@ START_TEST(a_partitioned_row_waits_for_its_node) {
 END_TEST
 
 START_TEST(relays_share_no_outbox_that_notifies_them) {
-    whole_run_refused("{\"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"shop\": {\"model\": \"outbox\", "
+    whole_run_refused("{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"1s\", \"systems\": {\"shop\": "
+                      "{\"model\": \"outbox\", "
                       "\"params\": {\"publish\": \"captured\", \"relays\": \"locked\"}, \"uses\": {\"orders\": \"db\", "
                       "\"events\": \"queue\", \"shipments\": \"db\"}}, \"db\": {\"model\": \"raft\"}, \"queue\": "
                       "{\"model\": \"queue\"}}, \"workload\": {\"kind\": \"payments\", \"target\": \"shop\"}}",

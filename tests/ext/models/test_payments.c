@@ -75,12 +75,13 @@ END_TEST
 
 static double measure(const char *service, const char *others, const char *rest, const char *metric) {
     struct text text = {0};
-    text_add(&text,
-             "{\"version\": 1, \"title\": \"t\", \"duration\": \"60s\", \"network\": {\"latency\": \"1ms\"}, "
-             "\"systems\": {\"shop\": {%s}, \"db\": {\"model\": \"raft\", \"nodes\": 1}, %s}, "
-             "\"workload\": {\"kind\": \"payments\", \"target\": \"shop\", \"clients\": 20, \"from\": \"2s\", "
-             "\"arrivals\": {\"poisson\": \"100/s\"}, %s}",
-             service, others, rest);
+    text_add(
+        &text,
+        "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"60s\", \"network\": {\"latency\": \"1ms\"}, "
+        "\"systems\": {\"shop\": {%s}, \"db\": {\"model\": \"raft\", \"nodes\": 1}, %s}, "
+        "\"workload\": {\"kind\": \"payments\", \"target\": \"shop\", \"clients\": 20, \"from\": \"2s\", "
+        "\"arrivals\": {\"poisson\": \"100/s\"}, %s}",
+        service, others, rest);
     double value = whole_run(text.bytes, 1, metric);
     text_free(&text);
     return value;
@@ -133,7 +134,8 @@ END_TEST
  * it can handle them. */
 START_TEST(a_provider_that_was_down_serves_again) {
     static const char scenario[] =
-        "{\"title\": \"t\", \"duration\": \"110s\", \"warmup\": \"70s\", \"systems\": {\"shop\": {\"model\": "
+        "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"110s\", \"warmup\": \"70s\", \"systems\": "
+        "{\"shop\": {\"model\": "
         "\"payments\", \"uses\": {\"store\": \"db\", \"provider\": \"bank\"}}, \"db\": {\"model\": \"leader\"}, "
         "\"bank\": {\"model\": \"provider\", \"service\": {\"request\": \"100ms\"}}}, \"workload\": {\"kind\": "
         "\"payments\", \"target\": \"shop\", \"clients\": 20, \"arrivals\": {\"uniform\": \"2/s\"}, \"until\": "

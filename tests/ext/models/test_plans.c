@@ -4,7 +4,7 @@
 #include "tests/check_main.h"
 
 #define SCENARIO(guard, fault)                                                                                         \
-    "{\"title\": \"plans\", \"duration\": \"120s\","                                                                   \
+    "{\"title\": \"plans\", \"defaults\": \"textbook\", \"duration\": \"120s\","                                       \
     " \"systems\": {\"names\": {\"model\": \"plans\", \"nodes\": 3, \"params\": {\"guard\": \"" guard                  \
     "\", \"takes\": [\"500ms\", \"600ms\"]}, \"uses\": {\"store\": \"store\"}}, \"store\": {\"model\": \"raft\", "     \
     "\"nodes\": 3}},"                                                                                                  \

@@ -17,14 +17,15 @@
 /* One client orders once a second, 18 times, with a timeout of a second. */
 static double measure(const char *params, const char *faults, const char *metric) {
     struct text text = {0};
-    text_add(&text,
-             "{\"version\": 1, \"title\": \"t\", \"duration\": \"30s\", \"network\": {\"latency\": \"1ms\"}, "
-             "\"systems\": {\"shop\": {\"model\": \"saga\", \"nodes\": 1, \"params\": {%s}, \"uses\": "
-             "{\"stock\": \"stock\", \"payment\": \"bank\", \"delivery\": \"vans\", \"events\": \"events\"}}, "
-             "\"stock\": " STORE ", \"bank\": " STORE ", \"vans\": " STORE ", \"events\": " QUEUE "}, "
-             "\"faults\": [%s], \"workload\": {\"kind\": \"payments\", \"target\": \"shop\", \"clients\": 1, "
-             "\"arrivals\": {\"uniform\": \"1/s\"}, \"from\": \"2s\", \"until\": \"20s\", \"deadline\": \"900ms\"}}",
-             params, faults);
+    text_add(
+        &text,
+        "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"30s\", \"network\": {\"latency\": \"1ms\"}, "
+        "\"systems\": {\"shop\": {\"model\": \"saga\", \"nodes\": 1, \"params\": {%s}, \"uses\": "
+        "{\"stock\": \"stock\", \"payment\": \"bank\", \"delivery\": \"vans\", \"events\": \"events\"}}, "
+        "\"stock\": " STORE ", \"bank\": " STORE ", \"vans\": " STORE ", \"events\": " QUEUE "}, "
+        "\"faults\": [%s], \"workload\": {\"kind\": \"payments\", \"target\": \"shop\", \"clients\": 1, "
+        "\"arrivals\": {\"uniform\": \"1/s\"}, \"from\": \"2s\", \"until\": \"20s\", \"deadline\": \"900ms\"}}",
+        params, faults);
     double value = whole_run(text.bytes, 1, metric);
     text_free(&text);
     return value;
@@ -81,7 +82,8 @@ START_TEST(system_that_was_down_serves_again) {
     char scenario[1024];
     snprintf(
         scenario, sizeof scenario,
-        "{\"title\": \"t\", \"duration\": \"120s\", \"warmup\": \"80s\", \"systems\": {\"shop\": {\"model\": "
+        "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"120s\", \"warmup\": \"80s\", \"systems\": "
+        "{\"shop\": {\"model\": "
         "\"saga\", \"params\": {\"protocol\": \"%s\", \"refuses\": 0}, \"uses\": {\"stock\": \"stock\", \"payment\": "
         "\"bank\", \"events\": \"events\"}}, \"stock\": {\"model\": \"leader\", \"service\": {\"request\": "
         "\"20ms\"}}, \"bank\": {\"model\": \"leader\"}, \"events\": {\"model\": \"queue\"}}, \"workload\": "
@@ -98,7 +100,8 @@ END_TEST
 static double measure_trip(const char *params, const char *metric) {
     struct text text = {0};
     text_add(&text,
-             "{\"title\": \"t\", \"duration\": \"30s\", \"network\": {\"latency\": \"1ms\"}, \"systems\": {\"agency\": "
+             "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"30s\", \"network\": {\"latency\": "
+             "\"1ms\"}, \"systems\": {\"agency\": "
              "{\"model\": \"saga\", \"nodes\": 1, \"params\": {%s}, \"uses\": {\"flight\": \"a\", \"hotel\": \"b\", "
              "\"car\": "
              "\"c\", \"insurance\": \"d\", \"invoice\": \"e\", \"events\": \"events\"}}, \"a\": " STORE
@@ -151,7 +154,8 @@ START_TEST(system_that_will_not_do_is_refused_with_the_reason) {
     const struct scenario_options options = {.models = &models};
     struct text text = {0}, problems = {0};
     text_add(&text,
-             "{\"version\": 1, \"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"shop\": {\"model\": \"saga\", "
+             "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"shop\": {\"model\": "
+             "\"saga\", "
              "\"nodes\": 1, \"params\": {\"protocol\": \"%s\"}, \"uses\": {%s}}, \"stock\": " STORE
              ", \"bank\": {\"model\": \"provider\"}, \"desk\": {\"model\": \"station\"}}}",
              refusals[_i].params, refusals[_i].uses);
@@ -166,10 +170,9 @@ END_TEST
 /* Checks follow each order through 32 systems. */
 START_TEST(order_takes_at_most_32_systems) {
     struct text text = {0};
-    text_add(
-        &text,
-        "{\"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"shop\": {\"model\": \"saga\", \"uses\": {\"step-0\": "
-        "\"system-0\"");
+    text_add(&text, "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"1s\", \"systems\": {\"shop\": "
+                    "{\"model\": \"saga\", \"uses\": {\"step-0\": "
+                    "\"system-0\"");
     for (int i = 1; i < 33; i++) {
         text_add(&text, ", \"step-%d\": \"system-%d\"", i, i);
     }
@@ -186,7 +189,8 @@ END_TEST
 /* The second system loses its data when it crashes. */
 START_TEST(check_names_the_steps_as_the_scenario_does) {
     struct check_result result = whole_run_judged(
-        "{\"title\": \"t\", \"duration\": \"30s\", \"network\": {\"latency\": \"1ms\"}, \"systems\": {\"agency\": "
+        "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"30s\", \"network\": {\"latency\": \"1ms\"}, "
+        "\"systems\": {\"agency\": "
         "{\"model\": "
         "\"saga\", \"params\": {\"refuses\": 0}, \"uses\": {\"flight\": \"a\", \"hotel\": \"b\"}}, \"a\": " STORE
         ", \"b\": " STORE

@@ -92,17 +92,18 @@ END_TEST
 
 static char *write_scenario(const char *params, const char *workload, const char *faults) {
     struct text text = {0};
-    text_add(&text,
-             "{\"version\": 1, \"title\": \"t\", \"duration\": \"12s\", \"network\": {\"latency\": \"1ms\"}, "
-             "\"systems\": {\"map\": {\"model\": \"raft\", \"nodes\": 1}, \"router\": {\"model\": \"shards\", "
-             "\"nodes\": 2, \"uses\": {\"map\": \"map\", "
-             "\"a\": \"a\", \"b\": \"b\", \"c\": \"c\", \"d\": \"d\"}, \"params\": {%s}}, "
-             "\"a\": {\"model\": \"raft\", \"nodes\": 1}, "
-             "\"b\": {\"model\": \"raft\", \"nodes\": 1}, \"c\": {\"model\": \"raft\", \"nodes\": 1}, "
-             "\"d\": {\"model\": \"raft\", \"nodes\": 1}}, \"faults\": [%s], "
-             "\"workload\": {\"target\": \"router\", \"clients\": 10, \"arrivals\": {\"poisson\": \"300/s\"}, "
-             "\"from\": \"1s\", \"until\": \"10s\", \"deadline\": \"5s\", %s}}",
-             params, faults, workload);
+    text_add(
+        &text,
+        "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"12s\", \"network\": {\"latency\": \"1ms\"}, "
+        "\"systems\": {\"map\": {\"model\": \"raft\", \"nodes\": 1}, \"router\": {\"model\": \"shards\", "
+        "\"nodes\": 2, \"uses\": {\"map\": \"map\", "
+        "\"a\": \"a\", \"b\": \"b\", \"c\": \"c\", \"d\": \"d\"}, \"params\": {%s}}, "
+        "\"a\": {\"model\": \"raft\", \"nodes\": 1}, "
+        "\"b\": {\"model\": \"raft\", \"nodes\": 1}, \"c\": {\"model\": \"raft\", \"nodes\": 1}, "
+        "\"d\": {\"model\": \"raft\", \"nodes\": 1}}, \"faults\": [%s], "
+        "\"workload\": {\"target\": \"router\", \"clients\": 10, \"arrivals\": {\"poisson\": \"300/s\"}, "
+        "\"from\": \"1s\", \"until\": \"10s\", \"deadline\": \"5s\", %s}}",
+        params, faults, workload);
     return text.bytes;
 }
 
@@ -178,7 +179,7 @@ END_TEST
 /* The source's list of keys is then shorter than the part that the mover has already copied. */
 START_TEST(move_ends_although_its_source_loses_its_disk) {
     const char *scenario =
-        "{\"version\": 1, \"title\": \"t\", \"duration\": \"7s\", \"network\": {\"latency\": \"1ms\"}, "
+        "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"7s\", \"network\": {\"latency\": \"1ms\"}, "
         "\"systems\": {\"map\": {\"model\": \"raft\", \"nodes\": 1}, \"router\": {\"model\": \"shards\", "
         "\"nodes\": 1, \"uses\": {\"map\": \"map\", \"a\": \"a\", \"b\": \"b\"}, \"params\": {\"slots\": 2, "
         "\"scheme\": \"directory\", \"joins\": 1, \"moving\": \"catch_up\"}}, "

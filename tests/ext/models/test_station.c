@@ -51,13 +51,14 @@ static const struct expected cases[] = {
 START_TEST(a_station_takes_its_time) {
     const struct expected *it = &cases[_i];
     char scenario[1024];
-    snprintf(scenario, sizeof scenario,
-             "{\"version\": 1, \"title\": \"t\", \"duration\": \"2s\", \"network\": {\"latency\": \"0ms\"}, "
-             "\"systems\": {\"front\": {\"model\": \"station\", %s}, "
-             "\"a\": {\"model\": \"station\", \"params\": {\"waits\": \"1ms\"}}, "
-             "\"b\": {\"model\": \"station\", \"params\": {\"waits\": \"10ms\"}}}, "
-             "\"workload\": {\"kind\": \"requests\", \"target\": \"front\", %s}}",
-             it->front, it->load);
+    snprintf(
+        scenario, sizeof scenario,
+        "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"2s\", \"network\": {\"latency\": \"0ms\"}, "
+        "\"systems\": {\"front\": {\"model\": \"station\", %s}, "
+        "\"a\": {\"model\": \"station\", \"params\": {\"waits\": \"1ms\"}}, "
+        "\"b\": {\"model\": \"station\", \"params\": {\"waits\": \"10ms\"}}}, "
+        "\"workload\": {\"kind\": \"requests\", \"target\": \"front\", %s}}",
+        it->front, it->load);
     double value = whole_run(scenario, 1, it->metric);
     ck_assert_msg(fabs(value - it->value) <= it->off + 1e-12, "%s: %g", it->about, value);
 }

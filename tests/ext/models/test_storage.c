@@ -214,7 +214,8 @@ static double measure_kind(const char *kind, const char *settings, const char *k
     struct text text = {0};
     text_add(
         &text,
-        "{\"version\": 1, \"title\": \"t\", \"duration\": \"10s\", \"network\": {\"latency\": \"1ms\"}, \"systems\": "
+        "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"10s\", \"network\": {\"latency\": \"1ms\"}, "
+        "\"systems\": "
         "{\"store\": {\"model\": \"storage\", \"disk\": {\"read\": \"5ms\", \"sync\": \"3ms\", \"throughput\": "
         "\"100GB/s\"}, \"params\": {%s}}}, \"workload\": {\"kind\": \"kv\", \"target\": \"store\", \"clients\": 2, "
         "\"arrivals\": {\"uniform\": \"20/s\"}, \"mix\": {\"%s\": 1}, \"keys\": %s, \"from\": \"2s\"}}",
@@ -261,15 +262,15 @@ END_TEST
 /* Runs an application in front of a database with such data. */
 static double ask_questions(const char *data, const char *more, const char *metric) {
     struct text text = {0};
-    text_add(
-        &text,
-        "{\"version\": 1, \"title\": \"t\", \"duration\": \"3s\", \"network\": {\"latency\": \"1ms\"}, \"inputs\": "
-        "{\"graph\": {\"users\": 200, \"followers\": {\"power\": {\"least\": 5}}}}, \"systems\": {\"app\": "
-        "{\"model\": \"application\", \"uses\": {\"database\": \"db\"}, \"params\": {\"data\": \"%s\"}}, \"db\": "
-        "{\"model\": \"storage\", \"disk\": {\"throughput\": \"10MB/s\"}, \"params\": {\"data\": \"%s\"%s}}}, "
-        "\"workload\": {\"kind\": \"questions\", \"target\": \"app\", \"clients\": 5, \"arrivals\": "
-        "{\"uniform\": \"200/s\"}, \"from\": \"1s\"}}",
-        data, data, more);
+    text_add(&text,
+             "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"3s\", \"network\": {\"latency\": "
+             "\"1ms\"}, \"inputs\": "
+             "{\"graph\": {\"users\": 200, \"followers\": {\"power\": {\"least\": 5}}}}, \"systems\": {\"app\": "
+             "{\"model\": \"application\", \"uses\": {\"database\": \"db\"}, \"params\": {\"data\": \"%s\"}}, \"db\": "
+             "{\"model\": \"storage\", \"disk\": {\"throughput\": \"10MB/s\"}, \"params\": {\"data\": \"%s\"%s}}}, "
+             "\"workload\": {\"kind\": \"questions\", \"target\": \"app\", \"clients\": 5, \"arrivals\": "
+             "{\"uniform\": \"200/s\"}, \"from\": \"1s\"}}",
+             data, data, more);
     double value = whole_run(text.bytes, 1, metric);
     text_free(&text);
     return value;

@@ -46,7 +46,8 @@ START_TEST(swim_finds_a_failure_as_soon_as_chance_wants) {
     double found[MANY], n = 10, expected = 1 / (1 - pow(1 - 1 / (n - 1), n - 1));
     for (uint64_t seed = 0; seed < MANY; seed++) {
         found[seed] =
-            whole_run("{\"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"10ms\"}, \"systems\": "
+            whole_run("{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"20s\", \"network\": "
+                      "{\"latency\": \"10ms\"}, \"systems\": "
                       "{\"g\": {\"model\": \"swim\", \"nodes\": 10, \"params\": {\"target\": \"random\", "
                       "\"suspicion\": 0, \"aligned\": true}}}, \"faults\": [{\"at\": \"2.9s\", \"crash\": \"g/4\"}]}",
                       seed + 1, "swim.found_in_period.min") -
@@ -61,7 +62,8 @@ END_TEST
 /* The ping at 2 s gets no reply, which is noticed at 3 s. */
 START_TEST(detection_is_measured_from_the_crash) {
 #define PAIR                                                                                                           \
-    "{\"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"1ms\"}, \"systems\": {\"g\": {\"model\": " \
+    "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"20s\", \"network\": {\"latency\": \"1ms\"}, "      \
+    "\"systems\": {\"g\": {\"model\": "                                                                                \
     "\"swim\", \"nodes\": 2, \"params\": {\"suspicion\": 0, \"aligned\": true}}}, "                                    \
     "\"faults\": [{\"at\": \"1.5s\", \"for\": \"5s\", \"crash\": \"g/2\"}]}"
     ck_assert_double_eq_tol(whole_run(PAIR, 1, "detection.time.max"), 1.5, 1e-9);

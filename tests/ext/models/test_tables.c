@@ -74,7 +74,8 @@ static struct scenario *read_alone(const struct model *model, char *settings, st
     alone.uses = NULL, alone.check_use = NULL, alone.check_used = NULL, alone.check_system = NULL;
     char text[LINE_BYTES], paths[MOST_SETTINGS][LINE_BYTES], *rest;
     snprintf(text, sizeof text,
-             "{\"title\": \"alone\", \"duration\": \"1s\", \"systems\": {\"it\": {\"model\": \"%s\", \"nodes\": %d}}}",
+             "{\"title\": \"alone\", \"defaults\": \"textbook\", \"duration\": \"1s\", \"systems\": {\"it\": "
+             "{\"model\": \"%s\", \"nodes\": %d}}}",
              alone.name, alone.is_single ? 1 : 3);
     const char *sets[MOST_SETTINGS];
     struct scenario_options options = {.models = &list, .sets = sets};

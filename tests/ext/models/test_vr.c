@@ -238,7 +238,8 @@ END_TEST
 /* Clients have stopped when replica 1 takes over. It has nothing to commit, but its state counts. */
 START_TEST(a_primary_without_operations_tells_what_is_left) {
     const char *scenario =
-        "{\"version\": 1, \"title\": \"t\", \"duration\": \"5s\", \"systems\": {\"store\": {\"model\": \"vr\", "
+        "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"5s\", \"systems\": {\"store\": {\"model\": "
+        "\"vr\", "
         "\"nodes\": 3}},"
         " \"workload\": {\"kind\": \"kv\", \"target\": \"store\", \"clients\": 2, \"arrivals\": {\"uniform\": "
         "\"50/s\"},"

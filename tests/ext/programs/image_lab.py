@@ -114,7 +114,7 @@ class Lab:
     def describe(self, systems, **scenario):
         """`systems` has the parameters and the entry for each name."""
         described = {name: {"model": "program", "params": params} for name, (params, _) in systems.items()}
-        self.write("scenario.json", json.dumps({"duration": "4s", "systems": described, **scenario}))
+        self.write("scenario.json", json.dumps({"defaults": "textbook", "duration": "4s", "systems": described, **scenario}))
         self.write("programs.json", json.dumps({name: {"image": "oci:oci:mine", **keys} for name, (_, keys) in systems.items()}))
         return self
 

@@ -71,7 +71,7 @@ class Run:
     """One run of a system "db", all of whose nodes run `source` and then sleep."""
 
     def __init__(self, source, faults=(), nodes=2, duration="20s", words=(), leader=None, **more):
-        scenario = {"title": "Servers", "duration": duration, "network": {"latency": "10ms"}, "faults": list(faults),
+        scenario = {"title": "Servers", "defaults": "textbook", "duration": duration, "network": {"latency": "10ms"}, "faults": list(faults),
                     "systems": {"db": {"model": "program", "nodes": nodes, "params": {"role": "server"}, "disk": {"sync": "5ms", "throughput": "100GB/s"}}},
                     **more}
         with tempfile.TemporaryDirectory() as name:

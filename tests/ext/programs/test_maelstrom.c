@@ -7,7 +7,8 @@
     "\"faults\": [{\"at\": \"3s\", \"for\": \"2s\", \"partition\": {\"isolate\": \"store/2\"}},"                       \
     " {\"at\": \"6s\", \"for\": \"500ms\", \"every\": \"1500ms\", \"count\": 4, \"crash\": {\"random\": 1}}]"
 #define SCENARIO(model, params, workload, check)                                                                       \
-    "{\"title\": \"service\", \"duration\": \"30s\", \"network\": {\"latency\": \"2ms\"}, \"systems\": {\"store\": "   \
+    "{\"title\": \"service\", \"defaults\": \"textbook\", \"duration\": \"30s\", \"network\": {\"latency\": "          \
+    "\"2ms\"}, \"systems\": {\"store\": "                                                                              \
     "{\"model\": \"" model "\", \"nodes\": 3, \"params\": " params ", \"disk\": {\"sync\": \"5ms\"}}},"                \
     " \"workload\": {\"clients\": 6, \"arrivals\": {\"poisson\": \"60/s\"}, \"route\": \"random\", \"until\": "        \
     "\"15s\","                                                                                                         \
@@ -54,7 +55,8 @@ END_TEST
 
 /* One write of 200 ms is in progress when the node crashes. */
 #define CRASHED(bug)                                                                                                   \
-    "{\"title\": \"crash\", \"duration\": \"10s\", \"systems\": {\"store\": {\"model\": \"maelstrom\", "               \
+    "{\"title\": \"crash\", \"defaults\": \"textbook\", \"duration\": \"10s\", \"systems\": {\"store\": {\"model\": "  \
+    "\"maelstrom\", "                                                                                                  \
     "\"nodes\": 1, \"params\": {\"bug\": \"" bug                                                                       \
     "\"}, \"disk\": {\"sync\": \"200ms\"}}}, \"workload\": {\"kind\": \"kv\", \"arrivals\": "                          \
     "{\"uniform\": \"10/s\"}}, \"faults\": [{\"at\": \"5s\", \"for\": \"1s\", \"crash\": \"store/1\"}], "              \
@@ -88,7 +90,8 @@ END_TEST
  * after it, because the next restart would not find them. */
 START_TEST(a_torn_record_on_a_full_disk_hides_nothing) {
     expect(
-        "{\"title\": \"torn\", \"duration\": \"20s\", \"systems\": {\"store\": {\"model\": \"crdt\", \"nodes\": 2, "
+        "{\"title\": \"torn\", \"defaults\": \"textbook\", \"duration\": \"20s\", \"systems\": {\"store\": {\"model\": "
+        "\"crdt\", \"nodes\": 2, "
         "\"disk\": {\"sync\": \"50ms\"}}}, \"workload\": {\"kind\": \"set\", \"clients\": 4, \"arrivals\": "
         "{\"poisson\": "
         "\"100/s\"}, \"route\": \"random\", \"until\": \"5s\"}, \"faults\": [{\"at\": \"1s\", \"for\": \"500ms\", "

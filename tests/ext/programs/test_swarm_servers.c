@@ -15,7 +15,7 @@ static const struct model_list models = {.models = programs, .count = 1};
 static struct scenario *draw_after(const struct calm_run *calm, uint32_t servers, uint64_t seed, bool goes_beyond) {
     struct text text = {0}, errors = {0};
     text_add(&text,
-             "{\"title\": \"Servers\", \"duration\": \"30s\", \"systems\": {"
+             "{\"title\": \"Servers\", \"defaults\": \"textbook\", \"duration\": \"30s\", \"systems\": {"
              "\"db\": {\"model\": \"program\", \"nodes\": %u, \"params\": {\"role\": \"server\"}},"
              "\"app\": {\"model\": \"program\", \"nodes\": 2, \"params\": {\"role\": \"client\"}}},"
              "\"workload\": {\"kind\": \"kv\", \"target\": \"app\", \"arrivals\": {\"poisson\": \"9/s\"}, \"until\": "
@@ -166,7 +166,7 @@ static struct scenario *draw_application(const char *more, uint64_t seed) {
     struct calm_run calm = cheap;
     calm.tests_end_at = 6 * SIM_SECOND;
     text_add(&text,
-             "{\"duration\": \"10s\", %s \"systems\": {"
+             "{\"defaults\": \"textbook\", \"duration\": \"10s\", %s \"systems\": {"
              "\"db\": {\"model\": \"program\", \"params\": {\"role\": \"server\"}, \"clock\": {\"offset\": \"-7us\"}},"
              "\"load\": {\"model\": \"program\", \"params\": {\"role\": \"test\"}}},"
              "\"faults\": [{\"name\": \"own\", \"at\": \"2s\", \"for\": \"1s\", \"full-disk\": \"db\"}]}",

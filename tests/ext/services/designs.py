@@ -29,7 +29,7 @@ def design(api, systems=None, workload=None, **more):
     systems = {**{name: it for name, it in STORES.items() if f'"{name}.' in named or f': "{name}"' in named}, **systems}
     load = {"kind": "api", "target": "api", "arrivals": {"trace": [f"{1000 + 100 * i}ms" for i in range(20)]},
             "keys": {"sequential": {"count": 4}}, **(workload or {})}
-    return {"title": "test", "duration": "5s", "network": {"latency": "1ms"}, "systems": systems,
+    return {"title": "test", "defaults": "textbook", "duration": "5s", "network": {"latency": "1ms"}, "systems": systems,
             "workload": {key: value for key, value in load.items() if value is not None}, **more}
 
 

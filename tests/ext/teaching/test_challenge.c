@@ -10,7 +10,7 @@
 #include "tests/check_main.h"
 
 #define PLAIN(text)                                                                                                    \
-    "{'title': 't', 'duration': '60s', 'systems': {'store': {'model': 'fake', 'nodes': 5}},\n"                         \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '60s', 'systems': {'store': {'model': 'fake', 'nodes': 5}},\n" \
     "'expect': [{'metric': 'read.availability', 'at_least': 0.9}]" text "}"
 #define CHALLENGE(text) PLAIN(",\n'challenge': {" text "}")
 #define NODES                                                                                                          \
@@ -85,12 +85,12 @@ static const struct {
     {"too many seeds", CHALLENGE("'choices': [" NODES "],\n'seeds': '1-101', " SOLUTION),
      "bad.json:4:10: challenge.seeds: found '1-101'; expected at most 100 seeds such as '1-5', the lower one first\n"},
     {"a goal for many seeds",
-     "{'title': 't', 'duration': '60s', 'systems': {'store': {'model': 'fake', 'nodes': 5}},\n"
+     "{'title': 't', 'defaults': 'textbook', 'duration': '60s', 'systems': {'store': {'model': 'fake', 'nodes': 5}},\n"
      "'expect': [{'metric': 'read.availability', 'at_least': 0.9, 'effect': true}],\n"
      "'challenge': {'choices': [" NODES "], " SOLUTION "}}",
      "bad.json:2:71: found 'effect' in a goal; expected goals that apply to every run of every design\n"},
     {"no goals",
-     "{'title': 't', 'duration': '60s', 'systems': {'store': {'model': 'fake', 'nodes': 5}},\n"
+     "{'title': 't', 'defaults': 'textbook', 'duration': '60s', 'systems': {'store': {'model': 'fake', 'nodes': 5}},\n"
      "'challenge': {'choices': [" NODES "], " SOLUTION "}}",
      "bad.json:2:14: the scenario has 0 goals; expected 1 to 16 in 'expect'\n"},
 };
@@ -128,10 +128,12 @@ START_TEST(challenge_is_read) {
                        "{'name': 'fast'}]}], 'start': {'Beat': 'fast'}, " SOLUTION),
              NULL, 0);
     ck_assert_ptr_null(scenario); /* a path below a number */
-    scenario = read(CHALLENGE("'chapter': 'c', 'budget': 10, 'choices': [" NODES
-                              ", {'name': 'Time', 'options': [{'name': 'long', 'set': {'duration': '60s'}}, {'name': "
-                              "'short', 'set': {'duration': '9s'}}]}], 'start': {'Time': 'short'}, " SOLUTION),
-                    NULL, 0);
+    scenario = read(
+        CHALLENGE(
+            "'chapter': 'c', 'budget': 10, 'choices': [" NODES ", {'name': 'Time', 'options': [{'name': 'long', 'set': "
+            "{'defaults': 'textbook', 'duration': '60s'}}, {'name': "
+            "'short', 'set': {'defaults': 'textbook', 'duration': '9s'}}]}], 'start': {'Time': 'short'}, " SOLUTION),
+        NULL, 0);
     ck_assert_msg(scenario != NULL, "%s", errors.bytes);
     const struct challenge *challenge = scenario->challenge;
     ck_assert_str_eq(challenge->chapter, "c");

@@ -9,7 +9,8 @@
 
 /* The leader is killed at 12 s of 60 s, and the others wait for an election timeout. */
 static const char text[] =
-    "{\"version\": 1, \"title\": \"t\", \"duration\": \"60s\", \"warmup\": \"2s\", \"systems\": {\"store\": "
+    "{\"defaults\": \"textbook\", \"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"60s\", \"warmup\": "
+    "\"2s\", \"systems\": {\"store\": "
     "{\"model\": "
     "\"raft\", \"nodes\": 3}}, \"workload\": {\"kind\": \"kv\", \"clients\": 10, \"arrivals\": {\"poisson\": "
     "\"200/s\"}, "

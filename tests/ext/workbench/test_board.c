@@ -13,12 +13,14 @@
 
 /* In these texts, ' stands for ". */
 static const char server[] =
-    "{'title': 't', 'duration': '20s', 'systems': {'api': {'model': 'station', 'service': {'request': '10ms'}}},"
+    "{'title': 't', 'defaults': 'textbook', 'duration': '20s', 'systems': {'api': {'model': 'station', 'service': "
+    "{'request': '10ms'}}},"
     "'workload': {'kind': 'requests', 'target': 'api', 'clients': 5, 'arrivals': {'uniform': '20/s'}, 'deadline': "
     "'10s'}}";
 
 static const char clicks[] =
-    "{'title': 't', 'duration': '30s', 'warmup': '3s', 'network': {'latency': '0.5ms'}, 'systems': {"
+    "{'title': 't', 'defaults': 'textbook', 'duration': '30s', 'warmup': '3s', 'network': {'latency': '0.5ms'}, "
+    "'systems': {"
     "'api': {'model': 'service', 'cores': 4, 'endpoints': {'click': [{'compute': '2ms'}, {'chance': 0.25, 'do': "
     "[{'wait': '8ms'}]}, {'publish': 'kafka.clicks'}]}},"
     "'kafka': {'like': 'kafka', 'params': {'session_timeout': '10s'}},"
@@ -30,7 +32,8 @@ static const char clicks[] =
     "'expect': [{'check': 'at-most-once', 'of': 'click', 'in': 'stats.clicks', 'goal': 'no click is counted twice'}]}";
 
 static const char raft[] =
-    "{'title': 't', 'duration': '20s', 'warmup': '2s', 'systems': {'store': {'model': 'raft', 'nodes': 3}},"
+    "{'title': 't', 'defaults': 'textbook', 'duration': '20s', 'warmup': '2s', 'systems': {'store': {'model': 'raft', "
+    "'nodes': 3}},"
     "'workload': {'kind': 'kv', 'clients': 10, 'arrivals': {'poisson': '100/s'}, 'deadline': '100ms'}, 'faults': "
     "[{'crash': 'leader', 'at': '8s'}]}";
 
@@ -159,7 +162,8 @@ START_TEST(a_crashed_consumer_counts_clicks_twice) {
 END_TEST
 
 #define SHOP(steps, more)                                                                                              \
-    "{'title': 't', 'duration': '21s', 'warmup': '1s', 'systems': {'api': {'model': 'service', 'endpoints': {'buy': "  \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '21s', 'warmup': '1s', 'systems': {'api': {'model': "          \
+    "'service', 'endpoints': {'buy': "                                                                                 \
     "[" steps "]}},"                                                                                                   \
     "'db': {'like': 'postgres'}}, 'workload': {'kind': 'api', 'target': 'api', 'clients': 20, 'arrivals': "            \
     "{'uniform': '100/s'}, 'from': '1s'}" more "}"
@@ -176,7 +180,8 @@ END_TEST
 /* The only key gets 18 messages a second, and each takes 50 ms. */
 START_TEST(a_hot_key_is_the_cause_of_a_delay) {
     struct shown *it =
-        show("{'title': 't', 'duration': '40s', 'warmup': '10s', 'systems': {'api': {'model': 'service', 'endpoints': "
+        show("{'title': 't', 'defaults': 'textbook', 'duration': '40s', 'warmup': '10s', 'systems': {'api': {'model': "
+             "'service', 'endpoints': "
              "{'send': [{'publish': 'log.m'}]}}, 'log': {'like': 'kafka'}, 'pusher': {'model': 'service', 'consumes': "
              "{'log.m': [{'wait': '50ms'}]}}}, 'workload': {'kind': 'api', 'target': 'api', 'clients': 5, 'arrivals': "
              "{'uniform': '18/s'}, 'from': '10s', 'keys': {'uniform': {'count': 1}}}, 'expect': [{'metric': "
@@ -360,7 +365,8 @@ END_TEST
 /* Other seeds are noise by definition. Half as much work again for each request is a result. */
 START_TEST(another_seed_is_rarely_a_result) {
     static const char noisy[] =
-        "{'title': 't', 'duration': '20s', 'systems': {'api': {'model': 'station', 'service': {'request': "
+        "{'title': 't', 'defaults': 'textbook', 'duration': '20s', 'systems': {'api': {'model': 'station', 'service': "
+        "{'request': "
         "{'exponential': {'mean': '2ms'}}}}},"
         "'workload': {'kind': 'requests', 'target': 'api', 'clients': 50, 'arrivals': {'poisson': '100/s'}}}";
     enum { SEEDS = 20 };
@@ -383,7 +389,8 @@ END_TEST
 /* Clients wait for up to 10 s, so every request succeeds in the end. Tokyo's are still not served during the cut. */
 START_TEST(the_timeline_has_the_lanes_of_the_plots) {
     static const char regions[] =
-        "{'duration': '20s', 'warmup': '2s', 'network': {'regions': ['us-east-1', 'ap-northeast-1']},"
+        "{'defaults': 'textbook', 'duration': '20s', 'warmup': '2s', 'network': {'regions': ['us-east-1', "
+        "'ap-northeast-1']},"
         "'systems': {'api': {'model': 'station', 'placement': {'us-east-1': 1}}},"
         "'workload': {'kind': 'requests', 'clients': {'us-east-1': 1, 'ap-northeast-1': 1}, 'until': '16s',"
         "'arrivals': {'uniform': '100/s'}, 'retries': {'timeout': '1s', 'attempts': 20}, 'deadline': '10s'},"

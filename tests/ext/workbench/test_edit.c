@@ -258,7 +258,7 @@ START_TEST(what_cannot_be_done_is_refused_in_words) {
 END_TEST
 
 START_TEST(a_wrong_value_is_marked_and_mended_at_its_field) {
-    drawing_open_text(&drawing, "{\"title\": \"t\", \"duration\": \"1s\",\n"
+    drawing_open_text(&drawing, "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"1s\",\n"
                                 " \"systems\": {\"db\": {\"model\": \"raft\", \"nodes\": 0, \"cores\": -1}}}");
     const cJSON *problem = json_get(drawing.outline, "problems")->child;
     ck_assert_str_eq(json_get(problem, "setting")->valuestring, "systems.db.nodes");
@@ -336,7 +336,8 @@ START_TEST(each_shipped_scenario_has_an_outline_and_keeps_its_text) {
 END_TEST
 
 #define BANK(steps)                                                                                                    \
-    "{\"title\": \"t\", \"duration\": \"3s\", \"tables\": {\"db.t\": {\"filled\": true}}, \"systems\": {"              \
+    "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"3s\", \"tables\": {\"db.t\": {\"filled\": "        \
+    "true}}, \"systems\": {"                                                                                           \
     "\"api\": {\"model\": \"service\", \"endpoints\": {\"go\": " steps "}}, \"db\": {\"like\": \"postgres\"}},"        \
     "\"workload\": {\"kind\": \"api\", \"target\": \"api\", \"clients\": 20, \"arrivals\": {\"poisson\": \"50/s\"},"   \
     "\"keys\": {\"uniform\": {\"count\": 4}}}}"

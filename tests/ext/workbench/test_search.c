@@ -9,13 +9,14 @@
 #include <string.h>
 
 /* In these texts, ' stands for ". */
-static const char server[] = "// one core\n{'title': 't', 'duration': '20s', 'systems': {'api': {'model': 'station', "
-                             "'service': {'request': '10ms'}}},\n"
-                             "'workload': {'kind': 'requests', 'target': 'api', 'clients': 5, 'arrivals': {'uniform': "
-                             "'20/s'}, 'deadline': '100ms'}}";
+static const char server[] =
+    "// one core\n{'title': 't', 'defaults': 'textbook', 'duration': '20s', 'systems': {'api': {'model': 'station', "
+    "'service': {'request': '10ms'}}},\n"
+    "'workload': {'kind': 'requests', 'target': 'api', 'clients': 5, 'arrivals': {'uniform': "
+    "'20/s'}, 'deadline': '100ms'}}";
 
 #define CLICKS(steps)                                                                                                  \
-    "{'title': 't', 'duration': '12s', 'systems': {\n"                                                                 \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '12s', 'systems': {\n"                                         \
     "'api': {'model': 'service', 'endpoints': {'click': [{'publish': 'queue.clicks'}]}},\n"                            \
     "'queue': {'model': 'queue', 'params': {'visibility': '2s'}}, // it delivers again\n"                              \
     "'counter': {'model': 'service', 'consumes': {'queue.clicks': [" steps "]}},\n"                                    \
@@ -88,14 +89,15 @@ END_TEST
 START_TEST(a_long_run_is_shortened_and_the_limit_is_not_above_the_cores) {
     static const char start[] = "99% of the requests succeed up to 1,";
     cJSON *answer = search(search_limit,
-                           "{'title': 't', 'duration': '2min', 'systems': {'api': {'model': 'station', 'cores': 4, "
+                           "{'title': 't', 'defaults': 'textbook', 'duration': '2min', 'systems': {'api': {'model': "
+                           "'station', 'cores': 4, "
                            "'service': {'request': '2ms'}}}, 'workload': {'kind': 'requests', 'target': 'api', "
                            "'clients': 100, 'arrivals': {'poisson': '100/s'}}}",
                            0);
     ck_assert_msg(strncmp(words_of(answer, "lead"), start, strlen(start)) == 0, "%s", words_of(answer, "lead"));
     ck_assert_double_ge(strtod(words_of(answer, "lead") + strlen(start), NULL), 880);
     ck_assert_ptr_nonnull(strstr(words_of(answer, "cause"), "the run now lasts 20 s"));
-    ck_assert_ptr_nonnull(strstr(words_of(answer, "text"), "\"duration\": \"20s\""));
+    ck_assert_ptr_nonnull(strstr(words_of(answer, "text"), "\"defaults\": \"textbook\", \"duration\": \"20s\""));
     cJSON_Delete(answer);
 }
 END_TEST
@@ -105,7 +107,8 @@ START_TEST(a_cache_is_warmed_and_the_cold_limit_is_named) {
     static const char start[] = "99% of the requests succeed up to ";
     cJSON *answer = search(
         search_limit,
-        "{'title': 't', 'duration': '11s', 'systems': {'api': {'model': 'service', 'cores': 1, 'endpoints': "
+        "{'title': 't', 'defaults': 'textbook', 'duration': '11s', 'systems': {'api': {'model': 'service', 'cores': 1, "
+        "'endpoints': "
         "{'get': [{'compute': '5ms'}, {'read': 'cache.t', 'if_missing': [{'read': 'db.t'}, {'write': 'cache.t'}]}]}}, "
         "'cache': {'model': 'memory'}, 'db': {'like': 'postgres', 'cores': 1, 'service': {'request': '50ms'}}}, "
         "'tables': {'db.t': {'filled': true}}, 'workload': {'kind': 'api', 'target': 'api', 'from': '1s', "
@@ -119,7 +122,8 @@ END_TEST
 
 START_TEST(a_checkout_without_goals_charges_without_an_order) {
     cJSON *answer = search(search_weak_spot,
-                           "{'title': 't', 'duration': '12s', 'systems': {'api': {'model': 'service', 'endpoints': "
+                           "{'title': 't', 'defaults': 'textbook', 'duration': '12s', 'systems': {'api': {'model': "
+                           "'service', 'endpoints': "
                            "{'buy': [{'call': 'bank'}, {'insert': 'db.orders', 'key': 'id'}]}}, 'bank': {'model': "
                            "'provider'}, 'db': {'like': 'postgres'}}, 'workload': {'kind': 'api', 'target': 'api', "
                            "'clients': 5, 'arrivals': {'poisson': '10/s'}}}",

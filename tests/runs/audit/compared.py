@@ -79,7 +79,7 @@ def draw(seed, attempt):
                 "arrivals": {"closed": {"think": "200ms"}} if load == "closed" else {"poisson": "60/s"},
                 "mix": chance.choice([{"read": 0.8, "write": 0.2}, {"read": 0.5, "write": 0.5}]), "keys": {"uniform": {"count": chance.choice([20, 100])}}}
     designs = {"first": (MODELS + LIKES)[seed % len(MODELS + LIKES)], "second": chance.choice(MODELS), "third": chance.choice(MODELS + LIKES)}
-    scenario = {"duration": f"{DURATION}s", "warmup": "3s", "network": network, "workload": workload, "faults": draw_faults(chance, names), "designs": designs}
+    scenario = {"defaults": "textbook", "duration": f"{DURATION}s", "warmup": "3s", "network": network, "workload": workload, "faults": draw_faults(chance, names), "designs": designs}
     if load == "loss":
         network["loss"] = chance.choice([0.01, 0.05])
     if load == "overload":

@@ -59,5 +59,5 @@ def scenario(seed):
         load["value_size"], links["bandwidth"] = "1MB", "1Gbit/s"
     expect = pick([[], [{"check": "linearizable"}], [{"check": "no-lost-writes"}],
                    [{"metric": "write.availability", "at_least": 0.9}]])
-    return {"seed": 1, "duration": f"{LOAD_ENDS + QUIET_END}s", "network": links, "systems": {"db": store}, "workload": load,
+    return {"seed": 1, "defaults": "textbook", "duration": f"{LOAD_ENDS + QUIET_END}s", "network": links, "systems": {"db": store}, "workload": load,
             "faults": faults(pick, nodes), "expect": expect}

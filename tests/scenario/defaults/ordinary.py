@@ -93,7 +93,7 @@ def draw_fault(draw, design, places):
 def generate(seed):
     """A scenario with one design, named "it"."""
     draw = random.Random(seed)
-    scenario = {"version": 2, "duration": "22s", "workload": {"kind": "kv", "clients": draw_clients(draw)}}
+    scenario = {"duration": "22s", "workload": {"kind": "kv", "clients": draw_clients(draw)}}
     if draw.random() < 0.1:
         scenario["inputs"] = {"graph": {"users": 300, "followers": {"power": {"least": 3, "most": 30}}}}
         scenario["workload"] |= {"kind": "feed", "arrivals": {"poisson": "40/s"}, "mix": {"load": 0.8, "post": 0.2}}

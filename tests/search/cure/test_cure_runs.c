@@ -8,7 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-static const char text[] = "{\"duration\": \"10s\", \"systems\": {\"store\": {\"model\": \"quorum\", \"nodes\": 3}},"
+static const char text[] = "{\"defaults\": \"textbook\", \"duration\": \"10s\", \"systems\": {\"store\": {\"model\": "
+                           "\"quorum\", \"nodes\": 3}},"
                            " \"workload\": {\"kind\": \"kv\", \"clients\": 10, \"mix\": {\"write\": 1},"
                            " \"arrivals\": {\"uniform\": \"100/s\"}}}";
 

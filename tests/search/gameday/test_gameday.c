@@ -11,7 +11,8 @@
     "'faults':[{'name':'one','at':'1s','for':'100ms','crash':'g/2'},{'name':'two','at':'2s','for':'100ms','crash':"    \
     "'g/3'},{'name':'idle','at':'1500ms','for':'10ms','refuse':'g'}]"
 #define GROUP(reason)                                                                                                  \
-    "{'title':'t','duration':'3s','systems':{'g':{'model':'brittle','nodes':3,'params':{'on':'" reason "'}}},"
+    "{'title':'t','defaults': 'textbook', "                                                                            \
+    "'duration':'3s','systems':{'g':{'model':'brittle','nodes':3,'params':{'on':'" reason "'}}},"
 
 struct expected_set {
     uint32_t faults, size, broken;
@@ -180,9 +181,10 @@ END_TEST
 
 /* Every second run fails. The first run had no expectations. */
 START_TEST(a_set_is_open_if_one_of_its_runs_is) {
-    struct gameday day = try("{'title':'t','duration':'3s','systems':{'g':{'model':'brittle','nodes':3,"
-                             "'params':{'on':'runs','after':2}}}," THREE "}",
-                             (struct gameday_options){.first = 8, .last = 9});
+    struct gameday day =
+        try("{'title':'t','defaults': 'textbook', 'duration':'3s','systems':{'g':{'model':'brittle','nodes':3,"
+            "'params':{'on':'runs','after':2}}}," THREE "}",
+            (struct gameday_options){.first = 8, .last = 9});
     expect_sets(&day, &(struct expected_set){0, 0, 1, false, true}, 1);
     ck_assert_uint_eq(day.sets[0].seed, 9);
     gameday_free(&day);

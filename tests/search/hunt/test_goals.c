@@ -18,10 +18,11 @@ static void read_again(const char *words, char *again, size_t size) {
     cJSON *tree = goal_read(words, &error);
     ck_assert_msg(tree != NULL, "%s: %s", words, error.bytes);
     json_print(tree, &goal);
-    text_add(&scenario_text,
-             "{'title': 't', 'duration': '10s', 'systems': {'store': {'model': 'raft', 'nodes': 3}},"
-             " 'workload': {'kind': 'kv', 'arrivals': {'uniform': '10/s'}}, 'expect': [%s]}",
-             goal.bytes);
+    text_add(
+        &scenario_text,
+        "{'title': 't', 'defaults': 'textbook', 'duration': '10s', 'systems': {'store': {'model': 'raft', 'nodes': 3}},"
+        " 'workload': {'kind': 'kv', 'arrivals': {'uniform': '10/s'}}, 'expect': [%s]}",
+        goal.bytes);
     struct scenario *scenario = scenario_of(scenario_text.bytes, 1);
     expectation_words(&scenario->expectations[0], &told);
     snprintf(again, size, "%s", told.bytes);

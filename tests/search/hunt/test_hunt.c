@@ -16,7 +16,8 @@ static struct hunt_result *hunt_for(const char *goals, const char *params, struc
     struct hunt_result *result = malloc(sizeof *result);
     char text[400];
     snprintf(text, sizeof text,
-             "{\"title\": \"t\", \"duration\": \"100ms\", \"systems\": {\"g\": {\"model\": \"brittle\", \"nodes\": 2, "
+             "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"100ms\", \"systems\": {\"g\": {\"model\": "
+             "\"brittle\", \"nodes\": 2, "
              "\"params\": {%s}}}}",
              params);
     const struct swarm_options swarm = {

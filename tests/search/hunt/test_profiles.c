@@ -91,7 +91,8 @@ START_TEST(any_store_gets_the_load_and_the_faults_of_a_stress) {
 END_TEST
 
 #define SCENARIO(MORE)                                                                                                 \
-    "{\"title\": \"t\", \"duration\": \"15s\", \"systems\": {\"store\": {\"model\": \"raft\", \"nodes\": 5}}, "        \
+    "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"15s\", \"systems\": {\"store\": {\"model\": "      \
+    "\"raft\", \"nodes\": 5}}, "                                                                                       \
     "\"workload\": {\"kind\": \"kv\", \"clients\": 7, \"arrivals\": {\"poisson\": \"9/s\"}" MORE "}}"
 
 START_TEST(a_hunted_scenario_gets_faults_but_no_ports_data_or_clients) {

@@ -285,7 +285,7 @@ END_TEST
  */
 
 static const char scenario_text[] =
-    "{\"title\": \"Two systems\", \"duration\": \"40s\", \"warmup\": \"1s\","
+    "{\"title\": \"Two systems\", \"defaults\": \"textbook\", \"duration\": \"40s\", \"warmup\": \"1s\","
     "\"systems\": {\"store\": {\"model\": \"store-model\", \"nodes\": 3}, \"jobs\": {\"model\": \"queue-model\", "
     "\"nodes\": 5}},"
     "\"faults\": [{\"at\": \"5s\", \"crash\": \"store/1\"}],"
@@ -297,7 +297,8 @@ static const char scenario_text[] =
 /* Clients' operations before and after the quiet period stay as they are, and so does a plan longer than 20 s. The
  * drawn clocks belong to the first of three systems with different limits, and the smallest limit applies. */
 static const char plan_text[] =
-    "{\"title\": \"A plan\", \"duration\": \"30s\", \"vary\": {\"duration\": [\"1s\"]}, \"phases\": [{\"name\": "
+    "{\"title\": \"A plan\", \"defaults\": \"textbook\", \"duration\": \"30s\", \"vary\": {\"defaults\": \"textbook\", "
+    "\"duration\": [\"1s\"]}, \"phases\": [{\"name\": "
     "\"peak\", \"at\": \"9s\", "
     "\"for\": \"1s\"}],"
     "\"systems\": {\"strict\": {\"model\": \"store-model\", \"params\": {\"max_clock_drift_ppm\": 50}},"
@@ -311,14 +312,16 @@ static const char plan_text[] =
 
 /* A model without claims, so its author's expectations count. The scenario is so short that it is extended. */
 static const char short_text[] =
-    "{\"title\": \"Short\", \"duration\": \"2s\", \"systems\": {\"shop\": {\"model\": \"shop-model\", \"nodes\": 3}},"
+    "{\"title\": \"Short\", \"defaults\": \"textbook\", \"duration\": \"2s\", \"systems\": {\"shop\": {\"model\": "
+    "\"shop-model\", \"nodes\": 3}},"
     "\"workload\": {\"kind\": \"payments\", \"arrivals\": {\"uniform\": \"10/s\"}},"
     "\"expect\": [{\"check\": \"no-double-orders\"}, {\"check\": \"no-half-orders\", \"is\": \"violated\"}]}";
 
 /* Too short for any fault. */
-static const char tiny_text[] = "{\"title\": \"Tiny\", \"duration\": \"300ms\", \"systems\": {\"store\": {\"model\": "
-                                "\"store-model\", \"nodes\": 3}},"
-                                "\"workload\": {\"kind\": \"kv\", \"arrivals\": {\"uniform\": \"10/s\"}}}";
+static const char tiny_text[] =
+    "{\"title\": \"Tiny\", \"defaults\": \"textbook\", \"duration\": \"300ms\", \"systems\": {\"store\": {\"model\": "
+    "\"store-model\", \"nodes\": 3}},"
+    "\"workload\": {\"kind\": \"kv\", \"arrivals\": {\"uniform\": \"10/s\"}}}";
 
 static const struct list {
     const char *name;
@@ -411,7 +414,8 @@ START_TEST(a_hunted_scenario_has_time_for_faults_recovery_and_quiet) {
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct text text = {0};
         text_add(&text,
-                 "{\"title\": \"t\", \"duration\": \"%dms\", \"systems\": {\"shop\": {\"model\": \"shop-model\"}},"
+                 "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"%dms\", \"systems\": {\"shop\": "
+                 "{\"model\": \"shop-model\"}},"
                  "\"workload\": {\"kind\": \"payments\", \"arrivals\": {\"uniform\": \"10/s\"}, \"until\": \"%dms\"}}",
                  cases[i].duration_ms, cases[i].until_ms);
         const struct swarm_options options = {.models = &made, .scenario = text.bytes};
@@ -458,7 +462,8 @@ END_TEST
 
 START_TEST(what_was_drawn_is_told_in_lines) {
     static const char given[] =
-        "{\"title\": \"t\", \"duration\": \"2500ms\", \"tie_salt\": 9, \"network\": {\"loss\": 0.1},"
+        "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"2500ms\", \"tie_salt\": 9, \"network\": "
+        "{\"loss\": 0.1},"
         "\"systems\": {\"store\": {\"model\": \"store-model\", \"nodes\": 3}, \"jobs\": {\"model\": \"queue-model\"}},"
         "\"workload\": {\"kind\": \"kv\", \"target\": \"store\", \"arrivals\": {\"uniform\": \"10/s\"}},"
         "\"faults\": [{\"at\": \"1s\", \"crash\": \"store/1\"}, {\"at\": \"2s\", \"pause\": \"store/2\"}]}";
@@ -966,10 +971,11 @@ START_TEST(totals_are_told_while_hunting) {
 END_TEST
 
 START_TEST(a_crash_can_be_shrunk) {
-    static const char given[] = "{\"title\": \"A toy dies\", \"duration\": \"3s\", \"systems\": {\"store\": "
-                                "{\"model\": \"toy\", \"nodes\": 3}},"
-                                "\"faults\": [{\"at\": \"1s\", \"for\": \"100ms\", \"pause\": \"store/1\"},"
-                                "{\"at\": \"1s\", \"for\": \"100ms\", \"crash\": [\"store/2\", \"store/3\"]}]}";
+    static const char given[] =
+        "{\"title\": \"A toy dies\", \"defaults\": \"textbook\", \"duration\": \"3s\", \"systems\": {\"store\": "
+        "{\"model\": \"toy\", \"nodes\": 3}},"
+        "\"faults\": [{\"at\": \"1s\", \"for\": \"100ms\", \"pause\": \"store/1\"},"
+        "{\"at\": \"1s\", \"for\": \"100ms\", \"crash\": [\"store/2\", \"store/3\"]}]}";
     struct text errors = {0};
     struct scenario_options reading = {.models = &toy_models};
     struct scenario *scenario = scenario_parse(given, strlen(given), "toy.json", &reading, &errors);

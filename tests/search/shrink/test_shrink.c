@@ -1,12 +1,11 @@
 /* Shrinking the scenario of a model that fails for known reasons: only these reasons must remain. */
 #include "sim/search/shrink/shrink.h"
 
-#include "sim/scenario/corrections.h"
-
 #include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/scenario/results.h"
 #include "tests/check_main.h"
 
 /* ---- A model with two leaders. If `broken` is 3, they appear once a restarted node gets a request; if it is 4, once a
@@ -163,14 +162,14 @@ static const struct model_list models = {.models = all, .count = 3};
 /* ---- Shrinking ---- */
 
 static const char large[] =
-    "{'title': 'All there is', 'duration': '3s', 'warmup': '500ms', 'seed': 5, 'tie_salt': 7,"
+    "{'title': 'All there is', 'defaults': 'textbook', 'duration': '3s', 'warmup': '500ms', 'seed': 5, 'tie_salt': 7,"
     "'systems': {'store': {'model': 'fragile', 'nodes': 3, 'params': {'first': 1, 'broken': 3, 'last': 2},"
     "  'clock': {'drift_ppm': 100}, 'cores': 2, 'service': {'default': '1ms'}, 'queue': {'limit': 100},"
     "  'disk': {'sync': {'exponential': {'mean': '2ms'}}, 'throughput': '1MB/s'}}},"
     "'network': {'latency': {'exponential': {'mean': '3ms'}}, 'loss': 0.01, 'duplicate': 0.01},"
     "'workload': {'kind': 'kv', 'clients': 4, 'arrivals': {'poisson': '5/s'}, 'deadline': '900ms',"
     "  'retries': {'attempts': 2}, 'route': 'random', 'keys': {'uniform': {'count': 9}}, 'mix': {'read': 1},"
-    "  'value_size': '100B', 'until': '2900ms', 'besides': ['1s', '2s']},"
+    "  'value_size': '100B', 'until': '2900ms', 'extra_operations': ['1s', '2s']},"
     "'faults': [{'at': '500ms', 'for': '100ms', 'every': '1s', 'count': 2, 'pause': {'random': 1}},"
     "  {'at': '1s', 'for': '200ms', 'every': '1s', 'count': 2, 'crash': {'random': 1}},"
     "  {'at': '1s', 'for': '500ms', 'partition': 'halves'}],"
@@ -192,10 +191,10 @@ static struct shrink_result shrink(const char *text, const struct shrink_options
     return result;
 }
 
-/* `members` is the text up to the revision, which comes last. */
+/* `members` is the text up to the results, which comes last. */
 static void expect_saved(const char *found, const char *members) {
     struct text whole = {0};
-    text_add(&whole, "%s,\n  \"revision\": %u\n}\n", members, corrections_newest());
+    text_add(&whole, "%s,\n  \"results\": %u\n}\n", members, RESULTS_NUMBER);
     ck_assert_str_eq(found, whole.bytes);
     text_free(&whole);
 }
@@ -206,7 +205,7 @@ START_TEST(what_does_not_matter_goes) {
     struct shrink_result result = shrink(large, &(struct shrink_options){.models = &models});
     expect_saved(result.scenario.bytes, "{\n"
                                         "  \"title\": \"All there is\",\n"
-                                        "  \"duration\": \"1.03s\",\n"
+                                        "  \"defaults\": \"textbook\", \"duration\": \"1.03s\",\n"
                                         "  \"systems\": {\n"
                                         "    \"store\": {\n"
                                         "      \"model\": \"fragile\",\n"
@@ -260,7 +259,7 @@ START_TEST(a_failure_keeps_its_reason) {
     struct text text = {0};
     text_add(
         &text,
-        "{'title': 'Locked', 'duration': '130ms', 'seed': 5,"
+        "{'title': 'Locked', 'defaults': 'textbook', 'duration': '130ms', 'seed': 5,"
         "'systems': {'store': {'model': 'locked', 'nodes': 2, 'params': {%s}}},"
         "'workload': {'kind': 'kv', 'clients': 1, 'arrivals': {'trace': ['120ms']}},"
         "'faults': [{'at': '100ms', 'for': '10ms', 'crash': 'store/2'}], 'expect': [{'check': 'election-safety'}]}",
@@ -276,14 +275,14 @@ END_TEST
 /* Without copies, the nodes would differ even without a fault; and shortly after a fault, they are allowed to. */
 START_TEST(what_is_judged_in_the_end_keeps_its_faults_and_the_calm_after_them) {
     struct shrink_result result =
-        shrink("{'title': 'Forgotten', 'duration': '9s', 'seed': 5,"
+        shrink("{'title': 'Forgotten', 'defaults': 'textbook', 'duration': '9s', 'seed': 5,"
                "'systems': {'store': {'model': 'forgetful', 'nodes': 2, 'params': {'lock': 1}}},"
                "'workload': {'kind': 'kv', 'clients': 1, 'arrivals': {'trace': ['100ms']}, 'mix': {'write': 1}},"
                "'faults': [{'at': '1s', 'for': '100ms', 'crash': 'store/2'}], 'expect': [{'check': 'convergence'}]}",
                &(struct shrink_options){.models = &models, .most_runs = 68});
     expect_saved(result.scenario.bytes, "{\n"
                                         "  \"title\": \"Forgotten\",\n"
-                                        "  \"duration\": \"603.37s\",\n"
+                                        "  \"defaults\": \"textbook\", \"duration\": \"603.37s\",\n"
                                         "  \"systems\": {\n"
                                         "    \"store\": {\n"
                                         "      \"model\": \"forgetful\",\n"
@@ -317,7 +316,7 @@ END_TEST
 
 START_TEST(a_network_that_is_needed_gets_simple) {
     struct shrink_result result =
-        shrink("{'title': 'Slow', 'duration': '1s', 'seed': 5,"
+        shrink("{'title': 'Slow', 'defaults': 'textbook', 'duration': '1s', 'seed': 5,"
                "'systems': {'store': {'model': 'fragile', 'nodes': 2, 'params': {'broken': 4}}},"
                "'network': {'latency': {'exponential': {'mean': '30ms'}}, 'loss': 0.01, 'duplicate': 0.01},"
                "'workload': {'kind': 'kv', 'clients': 1, 'arrivals': {'poisson': '20/s'}, 'route': 'random'},"
@@ -331,7 +330,8 @@ END_TEST
 /* Two leaders need only the first two nodes. */
 START_TEST(a_placement_loses_the_places_of_removed_nodes) {
     struct shrink_result result =
-        shrink("{'title': 'Spread', 'duration': '1s', 'systems': {'store': {'model': 'fragile', 'nodes': 4,"
+        shrink("{'title': 'Spread', 'defaults': 'textbook', 'duration': '1s', 'systems': {'store': {'model': "
+               "'fragile', 'nodes': 4,"
                "  'placement': ['Ohio', 'Paris', 'Tokyo', 'Sydney'], 'params': {'broken': 4}}},"
                "'workload': {'kind': 'kv', 'clients': {'Ohio': 1}, 'arrivals': {'poisson': '20/s'}, 'route': 'random'},"
                "'expect': [{'check': 'election-safety'}]}",
@@ -346,7 +346,8 @@ END_TEST
  * more requests would fail, and for a different reason. */
 START_TEST(what_breaks_a_bound_keeps_its_nodes_and_the_end_of_its_faults) {
     struct shrink_result result =
-        shrink("{'title': 'Down', 'duration': '9s', 'seed': 5, 'systems': {'store': {'model': 'fragile', 'nodes': 3}},"
+        shrink("{'title': 'Down', 'defaults': 'textbook', 'duration': '9s', 'seed': 5, 'systems': {'store': {'model': "
+               "'fragile', 'nodes': 3}},"
                "'workload': {'kind': 'kv', 'clients': 2, 'arrivals': {'poisson': '30/s'}, 'route': 'random'},"
                "'faults': [{'at': '1s', 'for': '3s', 'crash': 'store/2'}],"
                "'expect': [{'metric': 'read.availability', 'at_least': 0.95}]}",
@@ -388,9 +389,9 @@ START_TEST(shrinking_ends_when_it_is_told_to) {
 END_TEST
 
 START_TEST(what_does_not_fail_stays) {
-    struct shrink_result result =
-        shrink("{'title': 'Good', 'duration': '1s', 'systems': {'store': {'model': 'fragile', 'nodes': 3}}}",
-               &(struct shrink_options){.models = &models});
+    struct shrink_result result = shrink("{'title': 'Good', 'defaults': 'textbook', 'duration': '1s', 'systems': "
+                                         "{'store': {'model': 'fragile', 'nodes': 3}}}",
+                                         &(struct shrink_options){.models = &models});
     ck_assert_str_eq(result.fingerprint.text, "");
     ck_assert_ptr_null(result.scenario.bytes);
     ck_assert_uint_eq(result.runs, 0);

@@ -45,7 +45,7 @@ static void expect_step(bool (*take)(struct shrink *shrink), const struct step *
     cJSON_Delete(shrink.best);
 }
 
-#define HEAD "{'title':'t','duration':'3s','seed':1,"
+#define HEAD "{'title':'t','defaults': 'textbook', 'duration':'3s','seed':1,"
 #define GROUP(nodes, reason) "'systems':{'g':{'model':'brittle','nodes':" nodes ",'params':{'on':'" reason "'}}}"
 
 /* ---- Faults ---- */
@@ -180,7 +180,7 @@ static const struct step machines[] = {
     /* The step tries six parts and three parameters of the first system, two parts of the other one, and two of the
      * scenario. */
     {HEAD
-     "'tie_salt':5,'chance':{'from':'1s','seed':3},"
+     "'tie_salt':5,'reseed':{'from':'1s','seed':3},"
      "'systems':{'g':{'model':'brittle','nodes':2,'params':{'before':1,'on':'start','after':2},"
      "'clock':{'drift_ppm':100},'service':{'default':'1us'},'queue':{'limit':100},'cores':2,'disk':{'sync':'2ms'}},"
      "'h':{'model':'brittle','params':{'before':1},'clock':{'drift_ppm':100}}}}",
@@ -204,7 +204,7 @@ static const struct step machines[] = {
     {HEAD "'systems':{'g':{'model':'brittle','nodes':2,'params':{'on':'disk'},"
           "'disk':{'sync':{'uniform':['20ms','30ms']}}}}}",
      HEAD "'systems':{'g':{'model':'brittle','nodes':2,'params':{'on':'disk'},'disk':{'sync':'10ms'}}}}", 7, true},
-    {HEAD "'chance':{'from':'1s','seed':3}," GROUP("2", "start") "}", HEAD GROUP("2", "start") "}", 3, true},
+    {HEAD "'reseed':{'from':'1s','seed':3}," GROUP("2", "start") "}", HEAD GROUP("2", "start") "}", 3, true},
     {HEAD "'tie_salt':5," GROUP("2", "start") "}", HEAD GROUP("2", "start") "}", 3, true},
 };
 
@@ -250,7 +250,8 @@ static const struct step loads[] = {
                 "asked") ",'workload':{'kind':'kv','clients':3,"
                          "'arrivals':{'trace':['1s','1100ms','1200ms','1300ms','1400ms']},"
                          "'deadline':'900ms','retries':{'attempts':2},'route':'key','keys':{'uniform':{'count':9}},"
-                         "'mix':{'read':1},'value_size':'100B','until':'2900ms','from':'10ms','besides':['1s','2s']}}",
+                         "'mix':{'read':1},'value_size':'100B','until':'2900ms','from':'10ms','extra_operations':['1s',"
+                         "'2s']}}",
      HEAD GROUP("2", "asked") ",'workload':{'kind':'kv','clients':1,'arrivals':{'trace':['1s','1100ms','1200ms']},"
                               "'keys':{'uniform':{'count':1}}}}",
      17, true},
@@ -265,9 +266,9 @@ static const struct step loads[] = {
                               "'two':{'kind':'kv','clients':2,'arrivals':{'trace':['1s','2s']}}}}",
      7, true},
     {HEAD GROUP("2", "asked") ",'workload':{'kind':'kv','clients':1,'arrivals':{'trace':['1s']},"
-                              "'besides':['2s','2100ms','2200ms']}}",
+                              "'extra_operations':['2s','2100ms','2200ms']}}",
      HEAD GROUP("2", "asked") ",'workload':{'kind':'kv','clients':1,'arrivals':{'trace':['1s']},"
-                              "'besides':['2s','2100ms']}}",
+                              "'extra_operations':['2s','2100ms']}}",
      8, true},
     {HEAD GROUP("2", "start") "}", HEAD GROUP("2", "start") "}", 0, false},
     /* Nothing can be removed: neither the whole workload nor any single arrival. */
@@ -282,14 +283,14 @@ static const struct step loads[] = {
      HEAD GROUP("2", "asked") ",'workload':" NEEDED "}", 5, true},
     {HEAD GROUP("2", "asked") ",'workload':" ASKING("1", "'1200ms'", "2", "") "}",
      HEAD GROUP("2", "asked") ",'workload':" NEEDED "}", 5, true},
-    {HEAD GROUP("2", "asked") ",'workload':" ASKING("1", "'1200ms'", "1", ",'besides':['2s']") "}",
+    {HEAD GROUP("2", "asked") ",'workload':" ASKING("1", "'1200ms'", "1", ",'extra_operations':['2s']") "}",
      HEAD GROUP("2", "asked") ",'workload':" NEEDED "}", 5, true},
     {HEAD GROUP("2", "asked") ",'workload':" ASKING("1", "'1200ms','1300ms'", "1", "") "}",
      HEAD GROUP("2", "asked") ",'workload':" NEEDED "}", 10, true},
     {HEAD GROUP("2", "asked") ",'workload':{'kind':'kv','clients':1,'arrivals':{'trace':['1s','1100ms']},"
-                              "'besides':['2s','2100ms']}}",
+                              "'extra_operations':['2s','2100ms']}}",
      HEAD GROUP("2", "asked") ",'workload':{'kind':'kv','clients':1,'arrivals':{'trace':['1s','1100ms']},"
-                              "'besides':['2s']}}",
+                              "'extra_operations':['2s']}}",
      7, true},
 };
 
@@ -300,7 +301,7 @@ END_TEST
 
 /* ---- Times: nodes have to restart 20 ms before the end ---- */
 
-#define SHORT(duration) "{'title':'t','duration':'" duration "','seed':1,"
+#define SHORT(duration) "{'title':'t','defaults': 'textbook', 'duration':'" duration "','seed':1,"
 #define CRASH(at, length)                                                                                              \
     SHORT("400ms") GROUP("3", "crash") ",'faults':[{'at':'" at "','for':'" length "','crash':['g/2','g/3']}]}"
 

@@ -60,8 +60,8 @@ static const struct model talker = {.abi = SPACELIKE_ABI,
 static const struct model *const all[] = {&talker};
 static const struct model_list models = {.models = all, .count = 1};
 
-static const char scenario_text[] =
-    "{\"title\": \"t\", \"duration\": \"4s\", \"systems\": {\"g\": {\"model\": \"talker\", \"nodes\": 2}}}";
+static const char scenario_text[] = "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"4s\", \"systems\": "
+                                    "{\"g\": {\"model\": \"talker\", \"nodes\": 2}}}";
 static const struct fingerprint failure = {.text = "agreement: it breaks"};
 
 /* ---- Words ---- */

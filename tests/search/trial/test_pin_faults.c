@@ -11,7 +11,7 @@
 
 /* Two systems, with three nodes and two. Two workloads send requests at given times. */
 #define SYSTEMS                                                                                                        \
-    "{'title': 't', 'duration': '5s', 'seed': 1, 'network': {'latency': '1ms'},"                                       \
+    "{'title': 't', 'defaults': 'textbook', 'duration': '5s', 'seed': 1, 'network': {'latency': '1ms'},"               \
     " 'systems': {'a': {'model': 'brittle', 'nodes': 3}, 'b': {'model': 'brittle', 'nodes': 2, 'service': "            \
     "{'default': '1us'}}},"                                                                                            \
     " 'workloads': {'one': {'kind': 'kv', 'target': 'a', 'clients': 1, 'arrivals': {'trace': ['100ms', '2s', '3s']}}," \
@@ -89,9 +89,9 @@ END_TEST
 /* On a random ring of five, each node reaches its two neighbours. It is separated from the other two in both
  * directions. Groups cannot express that, so each node has its own part. */
 START_TEST(a_ring_is_one_part_for_each_node) {
-    struct scenario *scenario =
-        brittle_scenario("{'title': 't', 'duration': '3s', 'systems': {'g': {'model': 'brittle', 'nodes': 5}},"
-                         " 'faults': [{'name': 'ring', 'at': '1s', 'for': '300ms', 'partition': 'majorities-ring'}]}");
+    struct scenario *scenario = brittle_scenario(
+        "{'title': 't', 'defaults': 'textbook', 'duration': '3s', 'systems': {'g': {'model': 'brittle', 'nodes': 5}},"
+        " 'faults': [{'name': 'ring', 'at': '1s', 'for': '300ms', 'partition': 'majorities-ring'}]}");
     static const char *const names[] = {"ring", "ring_1", "ring_2", "ring_3", "ring_4"};
     bool is_cut[5][5] = {{false}};
     cJSON *root = cJSON_Parse(scenario->resolved);
@@ -155,7 +155,8 @@ END_TEST
 /* The process would crash at 3.1 s, when the first node restarts. */
 START_TEST(a_crash_after_the_failure_is_not_met) {
     struct scenario *scenario = brittle_scenario(
-        "{'title': 't', 'duration': '5s', 'seed': 1, 'systems': {'a': {'model': 'brittle', 'nodes': 2, "
+        "{'title': 't', 'defaults': 'textbook', 'duration': '5s', 'seed': 1, 'systems': {'a': {'model': 'brittle', "
+        "'nodes': 2, "
         "'params': {'on': 'abort', 'after': 0}}}, 'workload': {'kind': 'kv', 'clients': 1, 'arrivals': "
         "{'uniform': '1/s'}}, 'faults': [{'name': 'stop', 'at': '1s', 'for': '100ms', 'pause': 'a/2'}, "
         "{'name': 'kill', 'at': '3s', 'for': '100ms', 'crash': 'a/1'}]}");

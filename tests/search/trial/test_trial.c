@@ -9,7 +9,7 @@
 
 /* Clients read every 100 ms, and a reply takes 2 ms. */
 #define GROUP(on, expected)                                                                                            \
-    "{'title':'t','duration':'3s','seed':7,'network':{'latency':'1ms'},"                                               \
+    "{'title':'t','defaults': 'textbook', 'duration':'3s','seed':7,'network':{'latency':'1ms'},"                       \
     "'systems':{'g':{'model':'brittle','nodes':2,'params':{'on':'" on "'}}},"                                          \
     "'faults':[{'at':'1s','for':'500ms','pause':'g/2'}],"                                                              \
     "'workload':{'kind':'kv','mix':{'read':1},'until':'900ms','arrivals':{'uniform':'10/s'}},'expect':[" expected "]}"

@@ -38,7 +38,7 @@ static char *print_all(const struct turning_point *turning) {
 /* A silence of 100 ms is too long. The second node is always isolated for 60 ms. Right before that, a random one of
  * eight nodes is isolated. The run fails if that is the second node, too, or the first one, which sends to all the
  * others. */
-static const char lot[] = "{'title':'t','duration':'3s','seed':%d,"
+static const char lot[] = "{'title':'t','defaults': 'textbook', 'duration':'3s','seed':%d,"
                           "'systems':{'g':{'model':'brittle','nodes':8,'params':{'on':'silence'}}},'faults':["
                           "{'name':'lot','at':'1s','for':'60ms','partition':{'isolate':{'random':1}}},"
                           "{'name':'sure','at':'1060ms','for':'60ms','partition':{'isolate':'g/2'}}]}";
@@ -109,7 +109,8 @@ START_TEST(what_chance_made_of_an_event_is_found) {
     for (int seed = 1; seed <= 100 && failed == 0; seed++) {
         struct text text = {0};
         text_add(&text,
-                 "{'title':'t','duration':'1s','seed':%d,'network':{'latency':{'uniform':['1ms','21ms']}},"
+                 "{'title':'t','defaults': 'textbook', "
+                 "'duration':'1s','seed':%d,'network':{'latency':{'uniform':['1ms','21ms']}},"
                  "'systems':{'g':{'model':'brittle','nodes':2,'params':{'on':'latency'}}}}",
                  seed);
         struct scenario *scenario = brittle_scenario(text.bytes);
@@ -143,7 +144,8 @@ static const struct {
 } failures[] = {
     /* The turning point is a sync of 1 to 10 ms: the run fails if it takes more than 7 ms. The second node starts it
      * when it first hears from the first node. */
-    {"{'title':'t','duration':'1s','seed':%d,'network':{'latency':'1ms'},'systems':{'g':{'model':'brittle',"
+    {"{'title':'t','defaults': 'textbook', "
+     "'duration':'1s','seed':%d,'network':{'latency':'1ms'},'systems':{'g':{'model':'brittle',"
      "'nodes':2,'params':{'on':'sync'},'disk':{'sync':{'uniform':['1ms','10ms']}}}}}",
      20,
      "election-safety: g/# (since # s) and g/# (since # s) are both leader of term #.\n"
@@ -159,7 +161,7 @@ static const struct {
      "then 0.019759875 s  disk of g/2 is synced\n"
      "disk of g/2 is synced: 8759875, 1240751 to 6683765, 0 missing, 1\n"},
     /* One of three messages has to take more than 15 ms. */
-    {"{'title':'t','duration':'1s','seed':%d,'network':{'latency':{'uniform':['1ms','21ms']}},"
+    {"{'title':'t','defaults': 'textbook', 'duration':'1s','seed':%d,'network':{'latency':{'uniform':['1ms','21ms']}},"
      "'systems':{'g':{'model':'brittle','nodes':4,'params':{'on':'latency'}}}}",
      40,
      "election-safety: g/# (since # s) and g/# (since # s) are both leader of term #.\n"
@@ -179,7 +181,7 @@ static const struct {
      "deliver brittle.ping g/1 -> g/4 (10 B): 18153526, 2676383 to 14062857, 0 missing, 0.731\n"},
     /* Nine messages in a row are lost, and each loss makes the failure more likely. The last loss is the turning point:
      * from then on, even the next message would come 100 ms after the last one that arrived. */
-    {"{'title':'t','duration':'1s','seed':%d,'network':{'latency':'1ms','loss':0.5},"
+    {"{'title':'t','defaults': 'textbook', 'duration':'1s','seed':%d,'network':{'latency':'1ms','loss':0.5},"
      "'systems':{'g':{'model':'brittle','nodes':2,'params':{'on':'silence'}}}}",
      20,
      "election-safety: g/# (since # s) and g/# (since # s) are both leader of term #.\n"
@@ -203,7 +205,8 @@ static const struct {
      "then 0.120000000 s  timer ping fires at g/1\n"
      "deliver brittle.ping g/1 -> g/2 (10 B): 9223372036854775807, 1000000 to 1000000, 0 missing, 1\n"},
     /* Each node needs three requests. Once a client has sent this one, every branch fails. */
-    {"{'title':'t','duration':'2s','seed':%d,'network':{'latency':'1ms'},'systems':{'g':{'model':'brittle','nodes':2,"
+    {"{'title':'t','defaults': 'textbook', "
+     "'duration':'2s','seed':%d,'network':{'latency':'1ms'},'systems':{'g':{'model':'brittle','nodes':2,"
      "'params':{'on':'asked'}}},'workload':{'kind':'kv','mix':{'read':1},'clients':4,'arrivals':{'poisson':'2/s'}}}",
      20,
      "election-safety: g/# (since # s) and g/# (since # s) are both leader of term #.\n"
@@ -228,7 +231,8 @@ static const struct {
      "[0.716119186 s  client/4 starts an operation: read of key 29] at node 5; ; 0 of 9\n"
      "then 0.717119186 s  deliver request client/4 -> g/2 (40 B): read of key 29\n"},
     /* The run fails after 10 s in any case. Branches may take up to a fifth longer to fail. */
-    {"{'title':'t','duration':'11s','seed':%d,'systems':{'g':{'model':'brittle','nodes':3,'params':{'on':'crash'}}},"
+    {"{'title':'t','defaults': 'textbook', "
+     "'duration':'11s','seed':%d,'systems':{'g':{'model':'brittle','nodes':3,'params':{'on':'crash'}}},"
      "'faults':[{'at':'9s','for':'980ms','crash':['g/2','g/3']}]}",
      4,
      "election-safety: g/# (since # s) and g/# (since # s) are both leader of term #.\n"
@@ -281,9 +285,9 @@ END_TEST
 
 /* Every branch fails, from the start. Two moments are enough to show that. */
 START_TEST(an_expected_violation_is_the_failure_if_there_is_no_other) {
-    struct scenario *scenario =
-        brittle_scenario("{'title':'t','duration':'1s','systems':{'g':{'model':'brittle','nodes':2,'params':"
-                         "{'on':'start'}}},'expect':[{'check':'election-safety','is':'violated'}]}");
+    struct scenario *scenario = brittle_scenario(
+        "{'title':'t','defaults': 'textbook', 'duration':'1s','systems':{'g':{'model':'brittle','nodes':2,'params':"
+        "{'on':'start'}}},'expect':[{'check':'election-safety','is':'violated'}]}");
     struct run *run = run_execute(scenario, &(struct run_options){0});
     struct turning_point *turning = calloc(1, sizeof *turning);
     ck_assert(turning_has_failure(run));

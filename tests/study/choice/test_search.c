@@ -19,7 +19,8 @@
 enum { SETS = 10, SEARCH_SEED = 2 /* the one after the seed that confirms */ };
 
 static const char regions[] =
-    "\"duration\": \"16s\", \"network\": {\"regions\": {\"names\": [\"a\", \"b\", \"c\", \"d\"], \"round_trip\": ["
+    "\"defaults\": \"textbook\", \"duration\": \"16s\", \"network\": {\"regions\": {\"names\": [\"a\", \"b\", \"c\", "
+    "\"d\"], \"round_trip\": ["
     "[\"1ms\", \"78ms\", \"150ms\", \"24ms\"], [\"80ms\", \"1ms\", \"210ms\", \"95ms\"],"
     "[\"150ms\", \"210ms\", \"2ms\", \"120ms\"], [\"24ms\", \"95ms\", \"120ms\", \"1ms\"]]}},"
     "\"workload\": {\"kind\": \"kv\", \"clients\": {\"a\": 4, \"b\": 3, \"c\": 2}, \"arrivals\": {\"poisson\": "
@@ -221,7 +222,8 @@ static struct search_problem *open_cloud(uint64_t number, uint32_t count, uint32
         }
     }
     text_add(&world,
-             "\"duration\": \"12s\", \"network\": {\"regions\": {%s\"names\": [%s]}}, \"workload\": {\"kind\": \"kv\", "
+             "\"defaults\": \"textbook\", \"duration\": \"12s\", \"network\": {\"regions\": {%s\"names\": [%s]}}, "
+             "\"workload\": {\"kind\": \"kv\", "
              "\"clients\": {%s}, \"arrivals\": {\"poisson\": \"60/s\"}, \"mix\": {\"read\": 0.7, \"write\": 0.3}}",
              is_open ? "\"cloud\": \"aws\", " : "", names.bytes, clients.bytes);
     struct search_problem *problem = open_in(world.bytes, "{\"check\": \"linearizable\"}", 5 * SIM_SECOND);

@@ -52,7 +52,7 @@ static const struct model brittle = {.abi = SPACELIKE_ABI,
 static const struct model *const models[] = {&brittle};
 static const struct model_list list = {models, 1};
 
-static const char scenario_text[] = "{\"version\": 1, \"title\": \"brittle\", \"duration\": \"1s\","
+static const char scenario_text[] = "{\"defaults\": \"textbook\", \"title\": \"brittle\", \"duration\": \"1s\","
                                     " \"systems\": {\"desk\": {\"model\": \"brittle\", \"nodes\": 1}},"
                                     " \"workload\": {\"kind\": \"requests\", \"target\": \"desk\", \"clients\": 2, "
                                     "\"arrivals\": {\"poisson\": \"50/s\"}},"

@@ -50,7 +50,8 @@ static struct scenario *parse(const char *text) {
 static struct scenario *read_design(struct case_text it, const char *design) {
     struct text text = {0};
     text_add(&text,
-             "{\"duration\": \"13s\", %s \"workload\": {\"kind\": \"kv\", \"clients\": {%s}, \"arrivals\": "
+             "{\"defaults\": \"textbook\", \"duration\": \"13s\", %s \"workload\": {\"kind\": \"kv\", \"clients\": "
+             "{%s}, \"arrivals\": "
              "{\"poisson\": \"100/s\"}, \"mix\": {\"read\": 0.8, \"write\": 0.2}, \"keys\": %s}, \"faults\": [%s], "
              "\"designs\": {\"it\": {\"model\": %s}}}",
              it.network, it.clients, it.keys, it.faults, design);
@@ -347,7 +348,8 @@ END_TEST
 /* The time in an M/M/1 queue is exponential with the rate 1000/s minus the load. The messages add 2 ms. */
 START_TEST(the_curve_of_a_queue_follows_its_closed_form) {
     struct scenario *scenario = parse(
-        "{\"duration\": \"20s\", \"network\": {\"latency\": \"1ms\"}, \"systems\": {\"web\": {\"model\": \"station\", "
+        "{\"defaults\": \"textbook\", \"duration\": \"20s\", \"network\": {\"latency\": \"1ms\"}, \"systems\": "
+        "{\"web\": {\"model\": \"station\", "
         "\"cores\": 1, \"service\": {\"request\": {\"exponential\": {\"mean\": \"1ms\"}}}}}, \"workload\": {\"kind\": "
         "\"requests\", \"clients\": 50, \"arrivals\": {\"poisson\": \"100/s\"}}, \"expect\": [{\"metric\": "
         "\"request.latency.p99\", \"at_most\": \"12ms\"}]}");

@@ -24,7 +24,7 @@ static struct gallery open_feeds_in(bool is_page, int count, const char *celebri
     struct text text = {0}, error = {0};
     models = (struct model_list){model_registry, model_registry_count};
     text_add(&text,
-             "{\"version\": 2, \"duration\": \"16s\", // a comment\n\"inputs\": {\"graph\": {\"users\": 2000, "
+             "{\"duration\": \"16s\", // a comment\n\"inputs\": {\"graph\": {\"users\": 2000, "
              "\"followers\": {\"power\": {\"least\": 10, \"most\": 40}}, \"celebrities\": [%s], \"posts\": 2}},\n"
              "\"workload\": {\"kind\": \"feed\", \"clients\": {\"us-east-1\": 2, \"eu-west-1\": 1}, \"audited\": 5, "
              "\"arrivals\": {\"poisson\": \"20/s\"}, \"mix\": {\"load\": 0.8, \"post\": 0.2}, "

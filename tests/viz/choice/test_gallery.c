@@ -24,7 +24,8 @@ static struct gallery open_designs(const char *clients, int count, const char *m
     models = (struct model_list){model_registry, model_registry_count};
     text_add(
         &text,
-        "{\"duration\": \"12s\", // a comment\n\"network\": {\"regions\": \"azure-eight\"}, \"workload\": {\"kind\": "
+        "{\"defaults\": \"textbook\", \"duration\": \"12s\", // a comment\n\"network\": {\"regions\": "
+        "\"azure-eight\"}, \"workload\": {\"kind\": "
         "\"kv\", \"clients\": {%s}, \"arrivals\": {\"poisson\": \"50/s\"}, \"keys\": {\"uniform\": {\"count\": 20}}}, "
         "\"faults\": [{\"at\": \"5s\", \"for\": \"5s\", \"partition\": \"east-us\"}%s], \"designs\": {",
         clients, more_faults);

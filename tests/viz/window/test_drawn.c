@@ -46,7 +46,7 @@ static void draw_scenario(struct draw *chance, struct text *text) {
     const uint32_t region_count = (uint32_t)draw_below(chance, PLACES + 1), nodes = 1 + (uint32_t)draw_below(chance, 9);
     const uint64_t first = draw_below(chance, 4), designs = draw_below(chance, 2) * (2 + draw_below(chance, 3));
     const bool is_feed = designs == 0 && draw_below(chance, 5) == 0;
-    text_add(text, "{'version': 2, 'title': '%s', 'duration': '9s', 'warmup': '2s', '%s': {", PICK(chance, titles),
+    text_add(text, "{'title': '%s', 'duration': '9s', 'warmup': '2s', '%s': {", PICK(chance, titles),
              designs > 0 ? "designs" : "systems");
     for (uint64_t i = 0; i < (designs > 0 ? designs : 1); i++) {
         text_add(text, "%s'%s': {'model': '%s', 'nodes': %u", i > 0 ? ", " : "",

@@ -32,7 +32,7 @@ static struct player *open_cluster(const char *model, uint32_t places_used, uint
     }
     text_add(
         &text,
-        "{'version': 2, 'title': '%s', 'duration': '9s', 'warmup': '2s', 'systems': {'it': {'model': '%s', "
+        "{'title': '%s', 'duration': '9s', 'warmup': '2s', 'systems': {'it': {'model': '%s', "
         "'nodes': %u, 'placement': [%s]}}, 'workload': {'kind': '%s', 'arrivals': {'poisson': '60/s'}, 'clients': {",
         model, model, nodes, placement.bytes, is_feed ? "feed" : "kv");
     for (uint32_t i = 0; i < places_used; i++) {
@@ -177,7 +177,8 @@ START_TEST(the_texts_of_a_race_stand_apart) {
     const int places_used = 1 + _i % PLACES, nodes = _i < PLACES ? 3 : NODES;
     struct text scenario = {0}, report = {0};
     text_add(&scenario,
-             "{\"duration\": \"8s\", \"designs\": {\"A\": {\"model\": \"raft\", \"nodes\": %d}, \"B\": {\"model\": "
+             "{\"defaults\": \"textbook\", \"duration\": \"8s\", \"designs\": {\"A\": {\"model\": \"raft\", \"nodes\": "
+             "%d}, \"B\": {\"model\": "
              "\"quorum\"}}, \"workload\": {\"kind\": \"kv\", \"arrivals\": {\"poisson\": \"20/s\"}, \"clients\": {",
              nodes);
     for (int i = 0; i < places_used; i++) {

@@ -12,7 +12,7 @@
 #define LOAD "\"workload\": {\"kind\": \"kv\", \"clients\": 3, \"arrivals\": {\"poisson\": \"20/s\"}}"
 
 static const char commented[] = "// What we run today.\n"
-                                "{\"version\": 2, \"duration\": \"6s\", // long enough\n"
+                                "{\"duration\": \"6s\", // long enough\n"
                                 " \"systems\": {\"store\": {\"model\": \"raft\",\n"
                                 "   \"nodes\": 3 /* one in each rack */}},\n " LOAD "}\n";
 
@@ -165,8 +165,8 @@ START_TEST(a_value_from_elsewhere_is_read_only_and_says_why) {
          ", \"designs\": {\"A\": {}, \"B\": {\"workload\": {\"clients\": 5}}}}",
          "Raise users", "The design “B” has its own value for this."}};
     write_text("base.json",
-               "{\"duration\": \"4s\", \"systems\": {\"store\": {\"model\": \"raft\", \"nodes\": 3}}, " LOAD
-               ", \"faults\": [{\"at\": \"2s\", \"crash\": \"store/1\"}]}");
+               "{\"defaults\": \"textbook\", \"duration\": \"4s\", \"systems\": {\"store\": {\"model\": \"raft\", "
+               "\"nodes\": 3}}, " LOAD ", \"faults\": [{\"at\": \"2s\", \"crash\": \"store/1\"}]}");
     open_text(cases[_i][0]);
     press(cases[_i][1]);
     expect_said(cases[_i][2]);

@@ -869,7 +869,7 @@ static void assert_only_first_effect_is_gone(void) {
 
 /* As written, a request takes 20 ms. So the scenario has the first effect, and never had the second. */
 START_TEST(only_an_effect_of_the_unchanged_scenario_can_be_gone) {
-    const char *text = "{\"duration\": \"2s\", \"network\": {\"latency\": \"10ms\"},"
+    const char *text = "{\"defaults\": \"textbook\", \"duration\": \"2s\", \"network\": {\"latency\": \"10ms\"},"
                        "\"systems\": {\"desk\": {\"model\": \"station\"}},"
                        "\"workload\": {\"kind\": \"requests\", \"arrivals\": {\"poisson\": \"50/s\"}}, \"expect\": ["
                        "{\"metric\": \"request.latency.p50\", \"at_least\": \"15ms\", \"effect\": true},"
@@ -969,7 +969,7 @@ END_TEST
 /* Virginia has two nodes, so that its fault is named after the region. */
 static void open_regions(void) {
     static const char text[] =
-        "{\"duration\": \"12s\", \"network\": {\"regions\": \"ec2-five\"}, "
+        "{\"defaults\": \"textbook\", \"duration\": \"12s\", \"network\": {\"regions\": \"ec2-five\"}, "
         "\"systems\": {\"store\": {\"model\": \"raft\", \"nodes\": 5, "
         "\"placement\": [\"us-east\", \"us-east\", \"eu-west\", \"eu-west\", \"ap-northeast\"]}}, "
         "\"workload\": {\"kind\": \"kv\", \"clients\": {\"us-east\": 5, \"eu-west\": 3, \"ap-northeast\": 2}, "

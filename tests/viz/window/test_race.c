@@ -20,11 +20,13 @@
     "\"A\": {\"model\": \"paxos\"}, "                                                                                  \
     "\"B\": {\"model\": \"leader\", \"params\": {\"replication\": \"async\", \"reads\": \"any\"}}"
 #define STORES(clients, designs)                                                                                       \
-    "{\"duration\": \"15s\", \"workload\": {\"kind\": \"kv\", \"clients\": {" clients "}, \"arrivals\": "              \
+    "{\"defaults\": \"textbook\", \"duration\": \"15s\", \"workload\": {\"kind\": \"kv\", \"clients\": {" clients      \
+    "}, \"arrivals\": "                                                                                                \
     "{\"poisson\": \"20/s\"}, \"keys\": {\"uniform\": {\"count\": 5}}}, \"designs\": {" designs "}}"
 
 static const char feed[] =
-    "{\"duration\": \"20s\", \"inputs\": {\"graph\": {\"users\": 200, \"followers\": {\"power\": {\"least\": 4}}, "
+    "{\"defaults\": \"textbook\", \"duration\": \"20s\", \"inputs\": {\"graph\": {\"users\": 200, \"followers\": "
+    "{\"power\": {\"least\": 4}}, "
     "\"celebrities\": [150]}}, \"systems\": {\"feed\": {\"model\": \"feed\", \"nodes\": 2, \"params\": {\"fanout\": "
     "\"pull\"}}}, \"workload\": {\"kind\": \"feed\", \"clients\": {\"us-east-1\": 2, \"eu-west-1\": 2}, "
     "\"arrivals\": {\"poisson\": \"10/s\"}}}";
@@ -180,7 +182,8 @@ END_TEST
 
 START_TEST(a_loss_that_later_writes_hide_has_a_note) {
     struct user *user = open_race(
-        "{\"duration\": \"15s\", \"workload\": {\"kind\": \"kv\", \"clients\": {" THREE_REGIONS "}, \"arrivals\": "
+        "{\"defaults\": \"textbook\", \"duration\": \"15s\", \"workload\": {\"kind\": \"kv\", \"clients\": "
+        "{" THREE_REGIONS "}, \"arrivals\": "
         "{\"poisson\": \"20/s\"}, \"keys\": {\"uniform\": {\"count\": 5}}}, \"faults\": [{\"at\": \"5s\", "
         "\"lose-disk\": \"all\"}], \"designs\": {\"A\": {\"model\": \"quorum\"}, \"B\": {\"model\": \"leader\"}}}");
     go_to(user, 4 * SIM_SECOND);
@@ -315,7 +318,8 @@ END_TEST
 
 START_TEST(writes_that_hang_do_not_look_healthy) {
     struct user *user = open_race(
-        "{\"duration\": \"15s\", \"workload\": {\"kind\": \"kv\", \"clients\": {" THREE_REGIONS "}, \"arrivals\": "
+        "{\"defaults\": \"textbook\", \"duration\": \"15s\", \"workload\": {\"kind\": \"kv\", \"clients\": "
+        "{" THREE_REGIONS "}, \"arrivals\": "
         "{\"poisson\": \"60/s\"}, \"deadline\": \"30s\", \"retries\": {\"attempts\": 1}}, \"faults\": [{\"at\": "
         "\"6s\", \"stall-disk\": \"all\"}], \"designs\": {" RAFT_AND_QUORUMS "}}");
     go_to(user, 5900 * SIM_MILLISECOND);

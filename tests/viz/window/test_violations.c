@@ -191,7 +191,7 @@ END_TEST
 
 START_TEST(the_voter_without_a_disk_is_the_culprit) {
     struct player *player = open_text(
-        "{\"version\": 2, \"duration\": \"10ms\", \"systems\": {\"store\": {\"model\": \"raft\", \"nodes\": 3, "
+        "{\"duration\": \"10ms\", \"systems\": {\"store\": {\"model\": \"raft\", \"nodes\": 3, "
         "\"placement\": [\"us-east-1\", \"us-east-1\", \"us-west-2\"], \"params\": {\"leaders\": [\"us-east-1\"], "
         "\"bug\": \"R02\"}}}, \"expect\": [{\"check\": \"raft-steps\"}]}");
     const struct counterexample *it = player->loaded->counterexample;
@@ -216,7 +216,7 @@ START_TEST(an_early_commit_is_ringed_only_if_no_reply_can_have_caused_it) {
     const int nodes = _i == 0 ? 1 : 3;
     struct text scenario = {0};
     text_add(&scenario,
-             "{\"version\": 2, \"duration\": \"2s\", \"systems\": {\"store\": {\"model\": \"raft\", \"nodes\": %d, "
+             "{\"duration\": \"2s\", \"systems\": {\"store\": {\"model\": \"raft\", \"nodes\": %d, "
              "\"params\": {\"bug\": \"R19\"}}}, \"expect\": [{\"check\": \"raft-steps\"}]}",
              nodes);
     struct player *player = open_text(scenario.bytes);
@@ -278,7 +278,7 @@ static bool has_cause(const struct player *player, const char *words) {
 /* The leader steps down because of the cut. Raft does not read the wall clock. */
 START_TEST(only_the_fault_that_is_needed_is_a_cause) {
     struct player *player = open_text(
-        "{\"version\": 2, \"duration\": \"8s\", \"systems\": {\"store\": {\"model\": \"raft\", \"nodes\": 3, "
+        "{\"duration\": \"8s\", \"systems\": {\"store\": {\"model\": \"raft\", \"nodes\": 3, "
         "\"placement\": [\"us-east-1\", \"us-west-2\", \"eu-west-1\"], \"params\": {\"leaders\": [\"us-east-1\"], "
         "\"bug\": \"R18\"}}}, "
         "\"workload\": {\"kind\": \"kv\", \"clients\": {\"us-east-1\": 2, \"eu-west-1\": 2}, \"keys\": {\"uniform\": "
@@ -313,7 +313,7 @@ END_TEST
 
 START_TEST(the_lane_of_a_side_has_its_stop) {
     struct player *player = open_text(
-        "{\"version\": 2, \"duration\": \"6s\", \"systems\": {\"store\": {\"model\": \"quorum\", \"nodes\": 3}}, "
+        "{\"duration\": \"6s\", \"systems\": {\"store\": {\"model\": \"quorum\", \"nodes\": 3}}, "
         "\"workload\": {\"kind\": \"kv\", \"clients\": 2, \"arrivals\": {\"poisson\": \"400/s\"}}, "
         "\"faults\": [{\"at\": \"1s\", \"for\": \"3s\", \"partition\": {\"groups\": [[\"store/1\", {\"clients\": "
         "\"store/1\"}], "
@@ -342,7 +342,7 @@ END_TEST
 
 START_TEST(a_written_value_has_one_name) {
     struct player *player = open_text(
-        "{\"version\": 2, \"duration\": \"70ms\", \"systems\": {\"store\": {\"model\": \"quorum\", \"nodes\": 2, "
+        "{\"duration\": \"70ms\", \"systems\": {\"store\": {\"model\": \"quorum\", \"nodes\": 2, "
         "\"placement\": [\"us-east-1\", \"eu-west-1\"], \"params\": {\"r\": 1, \"w\": 1}}}, \"workload\": {\"kind\": "
         "\"kv\", \"clients\": {\"us-east-1\": 5, \"eu-west-1\": 3}, \"keys\": {\"uniform\": {\"count\": 1}}, "
         "\"arrivals\": {\"poisson\": \"300/s\"}}, \"expect\": [{\"check\": \"linearizable\"}]}");
@@ -381,7 +381,7 @@ END_TEST
 
 START_TEST(findings_and_lists_name_nodes_by_place) {
     struct player *player = open_text(
-        "{\"version\": 2, \"duration\": \"9s\", \"systems\": {\"store\": {\"model\": \"raft\", \"nodes\": 3, "
+        "{\"duration\": \"9s\", \"systems\": {\"store\": {\"model\": \"raft\", \"nodes\": 3, "
         "\"placement\": [\"us-east-1\", \"us-east-1\", \"eu-west-1\"], \"params\": {\"leaders\": [\"us-east-1\"]}}}, "
         "\"workload\": {\"kind\": \"kv\", \"clients\": {\"us-east-1\": 1}, \"arrivals\": {\"poisson\": \"20/s\"}}, "
         "\"faults\": [{\"at\": \"2s\", \"lose-disk\": \"store/3\"}]}");
@@ -411,7 +411,7 @@ static uint32_t count_targets(struct player *player, enum target_kind kind) {
 
 START_TEST(a_map_is_calm_and_an_open_election_is_counting) {
     struct player *player = open_text(
-        "{\"version\": 2, \"duration\": \"6s\", \"systems\": {\"store\": {\"model\": \"raft\", \"nodes\": 3, "
+        "{\"duration\": \"6s\", \"systems\": {\"store\": {\"model\": \"raft\", \"nodes\": 3, "
         "\"placement\": [\"us-east-1\", \"us-west-2\", \"eu-west-1\"], \"params\": {\"leaders\": [\"us-east-1\"]}}}, "
         "\"workload\": {\"kind\": \"kv\", \"clients\": {\"us-east-1\": 2, \"eu-west-1\": 2}, \"arrivals\": "
         "{\"poisson\": "

@@ -181,7 +181,8 @@ END_TEST
 /* No check of this run is violated. */
 START_TEST(a_finding_decides_the_verdict_of_the_window_and_the_page) {
     static const char text[] =
-        "{\"duration\": \"15s\", \"deny\": [\"outage\"], \"systems\": {\"store\": {\"model\": \"raft\", \"nodes\": "
+        "{\"defaults\": \"textbook\", \"duration\": \"15s\", \"deny\": [\"outage\"], \"systems\": {\"store\": "
+        "{\"model\": \"raft\", \"nodes\": "
         "3}}, "
         "\"workload\": {\"kind\": \"kv\", \"clients\": 4, \"arrivals\": {\"poisson\": \"20/s\"}}, "
         "\"faults\": [{\"at\": \"4s\", \"for\": \"5s\", \"crash\": \"all\"}]}";

@@ -116,12 +116,13 @@ END_TEST
 
 static double measure(const char *system, const char *workload, const char *faults, const char *metric) {
     struct text text = {0};
-    text_add(&text,
-             "{\"version\": 1, \"title\": \"t\", \"duration\": \"10s\", \"network\": {\"latency\": \"1ms\"}, "
-             "\"systems\": {\"ids\": {\"model\": \"ids\", \"uses\": {\"store\": \"store\"}, %s}, "
-             "\"store\": {\"model\": \"memory\"}}, \"faults\": [%s], "
-             "\"workload\": {\"kind\": \"ids\", \"target\": \"ids\", \"deadline\": \"1s\", \"route\": \"random\", %s}}",
-             system, faults, workload);
+    text_add(
+        &text,
+        "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"10s\", \"network\": {\"latency\": \"1ms\"}, "
+        "\"systems\": {\"ids\": {\"model\": \"ids\", \"uses\": {\"store\": \"store\"}, %s}, "
+        "\"store\": {\"model\": \"memory\"}}, \"faults\": [%s], "
+        "\"workload\": {\"kind\": \"ids\", \"target\": \"ids\", \"deadline\": \"1s\", \"route\": \"random\", %s}}",
+        system, faults, workload);
     double value = whole_run(text.bytes, 1, metric);
     text_free(&text);
     return value;

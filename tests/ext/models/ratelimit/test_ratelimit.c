@@ -139,7 +139,7 @@ static double measure(const char *given, const char *load, const char *faults, c
     struct text text = {0};
     text_add(
         &text,
-        "{\"version\": 1, \"title\": \"t\", \"duration\": \"12s\", \"network\": {\"latency\": \"1ms\"}, "
+        "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"12s\", \"network\": {\"latency\": \"1ms\"}, "
         "\"systems\": {\"limiter\": {\"model\": \"ratelimit\", \"nodes\": 3, \"uses\": {\"store\": \"store\"}, "
         "\"params\": {%s}}, \"store\": {\"model\": \"memory\"}}, \"faults\": [%s], "
         "\"workload\": {\"kind\": \"requests\", \"target\": \"limiter\", \"limit\": {\"most\": 10, \"per\": \"1s\"}, "
@@ -168,15 +168,16 @@ END_TEST
 
 static double refused_after_crash(const char *bug) {
     char text[900];
-    snprintf(text, sizeof text,
-             "{\"version\": 1, \"title\": \"t\", \"duration\": \"12s\", \"network\": {\"latency\": \"40ms\"}, "
-             "\"systems\": {\"limiter\": {\"model\": \"ratelimit\", \"uses\": {\"store\": \"store\"}, \"params\": "
-             "{\"where\": \"store\", \"algorithm\": \"fixed_window\", \"bug\": \"%s\"}}, \"store\": {\"model\": "
-             "\"memory\"}}, "
-             "\"faults\": [{\"at\": \"110ms\", \"for\": \"50ms\", \"crash\": \"limiter\"}], \"workload\": {\"kind\": "
-             "\"requests\", \"target\": \"limiter\", \"limit\": {\"most\": 10, \"per\": \"1s\"}, "
-             "\"keys\": {\"uniform\": {\"count\": 1}}, \"clients\": 1, \"arrivals\": {\"uniform\": \"5/s\"}}}",
-             bug);
+    snprintf(
+        text, sizeof text,
+        "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"12s\", \"network\": {\"latency\": \"40ms\"}, "
+        "\"systems\": {\"limiter\": {\"model\": \"ratelimit\", \"uses\": {\"store\": \"store\"}, \"params\": "
+        "{\"where\": \"store\", \"algorithm\": \"fixed_window\", \"bug\": \"%s\"}}, \"store\": {\"model\": "
+        "\"memory\"}}, "
+        "\"faults\": [{\"at\": \"110ms\", \"for\": \"50ms\", \"crash\": \"limiter\"}], \"workload\": {\"kind\": "
+        "\"requests\", \"target\": \"limiter\", \"limit\": {\"most\": 10, \"per\": \"1s\"}, "
+        "\"keys\": {\"uniform\": {\"count\": 1}}, \"clients\": 1, \"arrivals\": {\"uniform\": \"5/s\"}}}",
+        bug);
     return whole_run(text, 1, "limit.refused.share");
 }
 
@@ -219,7 +220,8 @@ END_TEST
  * time for other requests. */
 START_TEST(a_store_that_was_down_serves_others_while_it_is_told_of_users) {
     static const char scenario[] =
-        "{\"title\": \"t\", \"duration\": \"60s\", \"warmup\": \"40s\", \"systems\": {\"front\": {\"model\": "
+        "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"60s\", \"warmup\": \"40s\", \"systems\": "
+        "{\"front\": {\"model\": "
         "\"ratelimit\", \"params\": {\"where\": \"synced\"}, \"uses\": {\"store\": \"store\"}}, \"store\": "
         "{\"model\": \"memory\", \"service\": {\"request\": \"10ms\"}}}, \"workloads\": {\"users\": {\"kind\": "
         "\"requests\", \"target\": \"front\", \"clients\": 20, \"arrivals\": {\"uniform\": \"20/s\"}, \"keys\": "

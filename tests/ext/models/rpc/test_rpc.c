@@ -13,7 +13,8 @@
 static char *one_device(const char *link, const char *params, const char *workload) {
     struct text text = {0};
     text_add(&text,
-             "{\"title\": \"one device\", \"duration\": \"%s\", \"network\": {\"latency\": \"0s\", \"links\": "
+             "{\"title\": \"one device\", \"defaults\": \"textbook\", \"duration\": \"%s\", \"network\": {\"latency\": "
+             "\"0s\", \"links\": "
              "[{\"from\": \"shop\", \"to\": \"shop\", \"latency\": \"50ms\"%s}]}, \"systems\": {\"shop\": {\"model\": "
              "\"rpc\", \"nodes\": 2, \"uses\": {\"store\": \"store\"}, \"params\": {%s}}, \"store\": {\"model\": "
              "\"storage\"}}, \"workload\": {\"kind\": \"kv\", \"target\": \"shop\", \"route\": \"sticky\", "
@@ -125,7 +126,8 @@ END_TEST
 static char *pages(const char *params, const char *more) {
     struct text text = {0};
     text_add(&text,
-             "{\"title\": \"pages\", \"duration\": \"20s\", \"inputs\": {\"graph\": {\"users\": 40, \"followers\": "
+             "{\"title\": \"pages\", \"defaults\": \"textbook\", \"duration\": \"20s\", \"inputs\": {\"graph\": "
+             "{\"users\": 40, \"followers\": "
              "{\"power\": {\"least\": 3}}}}, \"network\": {\"latency\": \"1ms\", \"links\": [{\"from\": \"shop\", "
              "\"to\": \"shop\", \"latency\": \"50ms\", \"loss\": 0.02}]}, \"systems\": {\"shop\": {\"model\": \"rpc\", "
              "\"nodes\": 5, \"uses\": {\"database\": \"db\"}, \"params\": {%s}}, \"db\": {\"model\": \"storage\", "

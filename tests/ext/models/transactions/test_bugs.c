@@ -9,7 +9,7 @@ static struct check_result judge(const char *params, const char *faults, const c
     struct text text = {0};
     text_add(
         &text,
-        "{\"version\": 1, \"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"0.2ms\"}, "
+        "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"0.2ms\"}, "
         "\"systems\": {\"db\": {\"model\": \"transactions\", \"disk\": {\"sync\": \"0.5ms\"}, \"params\": {%s}}}, "
         "\"faults\": [%s], \"workload\": {\"kind\": \"append\", \"clients\": 10, \"arrivals\": {\"poisson\": "
         "\"500/s\"}, \"until\": \"18s\", \"keys\": {\"uniform\": {\"count\": 10}}}, \"expect\": [{\"check\": \"%s\"}]}",
@@ -56,7 +56,8 @@ END_TEST
 /* Writes to such a disk take no time, whether it accepts them or not. */
 START_TEST(a_torn_record_on_a_full_disk_does_not_stop_the_clock) {
     double served = whole_run(
-        "{\"title\": \"t\", \"duration\": \"17s\", \"systems\": {\"db\": {\"model\": \"transactions\", \"disk\": "
+        "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"17s\", \"systems\": {\"db\": {\"model\": "
+        "\"transactions\", \"disk\": "
         "{\"when\": {\"every\": \"80ms\"}}}}, \"faults\": [" POWER_FAILS
         ", {\"at\": \"1.04s\", \"every\": \"1s\", \"count\": 15, \"for\": \"30ms\", \"full-disk\": \"db/1\"}], "
         "\"workload\": {\"kind\": \"append\", \"clients\": 10, \"arrivals\": {\"poisson\": \"100/s\"}}}",
@@ -78,7 +79,8 @@ static const struct {
 START_TEST(combination_without_sense_is_refused_with_the_reason) {
     struct text text = {0};
     text_add(&text,
-             "{\"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"db\": {\"model\": \"transactions\", %s}}}",
+             "{\"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"1s\", \"systems\": {\"db\": {\"model\": "
+             "\"transactions\", %s}}}",
              refusals[_i].settings);
     whole_run_refused(text.bytes, refusals[_i].problem);
     text_free(&text);
