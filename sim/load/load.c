@@ -337,6 +337,12 @@ double load_rejected_part(const struct load *load) {
     return ended->rejected > 0 ? (double)ended->rejected / (double)(ended->fail + ended->unknown) : 0;
 }
 
+double load_calm_rejected_part(const struct load *load) {
+    const struct load_ended *ended = &load->ended;
+    return ended->calm_failures > 0 ? (double)ended->calm_rejected / (double)ended->calm_failures
+                                    : load_rejected_part(load);
+}
+
 uint32_t load_under_way(const struct load *load, uint32_t *asked) {
     uint32_t count = 0;
     for (uint32_t slot = 0; slot < calls_count(load->calls); slot++) {

@@ -201,6 +201,10 @@ void load_on_end(void *context, const struct call *call, const struct reply *rep
     load->ended.fail += outcome == OUTCOME_FAIL;
     load->ended.rejected += outcome == OUTCOME_FAIL && is_on_purpose(reply);
     load->ended.unknown += outcome == OUTCOME_INFO;
+    if (outcome != OUTCOME_OK && cluster_occurrence_count(load->cluster) == 0) {
+        load->ended.calm_failures = load->ended.fail + load->ended.unknown;
+        load->ended.calm_rejected = load->ended.rejected;
+    }
     operation->outcome = (uint8_t)outcome;
     operation->attempts = load_attempts(call);
     operation->result = reply->value;

@@ -55,6 +55,15 @@ struct finding_list {
     uint32_t count;
 };
 
+static inline bool finding_list_has(const struct finding_list *list, uint32_t kind) {
+    for (uint32_t i = 0; i < list->count; i++) {
+        if (list->kinds[i] == (int32_t)kind) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Changes the randomness from a given moment on. The run before that moment is unchanged. */
 struct chance_config {
     sim_time from;

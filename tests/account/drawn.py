@@ -48,7 +48,7 @@ def draw(seed):
     system = draw_system(chance, regions)
     load = {"kind": "kv", "target": "store", "clients": dict.fromkeys(regions, 2), "arrivals": {"poisson": f"{round(500 ** chance.random())}/s"},
             "deadline": chance.choice(["800ms", "2s", "5s"])}
-    scenario = {"version": chance.choice([1, 2, 2]), "seed": seed, "duration": "16s", "warmup": f"{WARMUP}s",
+    scenario = {"defaults": chance.choice(["textbook", "usual", "usual"]), "seed": seed, "duration": "16s", "warmup": f"{WARMUP}s",
                 "network": {"regions": [*regions, EMPTY_REGION]}, "systems": {"store": system}, "workload": load,
                 "faults": [draw_fault(chance, regions, system, it) for it in range(chance.choice([0, 1, 1, 1, 1, 2]))]}
     if system["model"] == "feed":

@@ -51,7 +51,7 @@ def defaults(name):
         elif label in LISTS:
             yield f"- {LISTS[label]} " + re.sub(r"\w+", r"`\g<0>`", rest)
         elif not words.startswith(("Defaults of ", "A database behind a cache", *GENERAL)):
-            assert label in ("Nodes", "Driver", "Version 2", "Other names", "Not modelled", "Measured", "Source", *OPERATIONS), words
+            assert label in ("Nodes", "Driver", "Filled in", "Other names", "Not modelled", "Measured", "Source", *OPERATIONS), words
             yield f"- {escaped(words)}"
 
 

@@ -108,7 +108,7 @@ static bool read_run_with_table(struct text *error) {
 }
 
 static bool read_run_with_timeline(struct text *error) {
-    return read_saved("raft", "raft/" SAVED_SCENARIO, error);
+    return read_saved("42b440cc2/starters/raft", "42b440cc2/starters/raft/" SAVED_SCENARIO, error);
 }
 
 static bool read_reproduction(struct text *error) {
@@ -146,8 +146,8 @@ static const struct {
              {"run/series.csv", read_run, 25},
              {"4aa4e889/starters/feed/summary.json", read_run_with_table, 10},
              {"4aa4e889/starters/feed/pages.csv", read_run_with_table, 10},
-             {"raft/timeline.json", read_run_with_timeline, 25},
-             {"raft/timeline.csv", read_run_with_timeline, 25},
+             {"42b440cc2/starters/raft/timeline.json", read_run_with_timeline, 25},
+             {"42b440cc2/starters/raft/timeline.csv", read_run_with_timeline, 25},
              {"reproduction/reproduction.json", read_reproduction, 100},
              {"arrivals.csv", read_arrivals, 100},
              {"failing.decisions", read_decisions, 5}};

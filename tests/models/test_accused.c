@@ -7,7 +7,7 @@
 /* The fast queue has the same topic and group as the slow one, whose backlog grows. No message is stuck in the fast
  * queue. */
 static const char two_queues[] =
-    "{\"defaults\": \"textbook\", \"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"200s\", \"network\": "
+    "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"200s\", \"network\": "
     "{\"latency\": \"1ms\"}, \"systems\": "
     "{\"slow\": {\"model\": \"queue\"}, \"fast\": {\"model\": \"queue\"}}, \"workloads\": {"
     "\"slow\": {\"kind\": \"queue\", \"target\": \"slow\", \"clients\": 2, \"consumers\": 1, \"arrivals\": "

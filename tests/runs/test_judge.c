@@ -158,10 +158,10 @@ END_TEST
 START_TEST(of_two_systems_the_violated_one_counts) {
     execute("{'title': 't', 'defaults': 'textbook', 'duration': '5s', 'systems': {"
             " 'good': {'model': 'toy', 'nodes': 3, 'params': {'leaders': 1}},"
-            " 'bad': {'model': 'toy', 'nodes': 3, 'params': {'leaders': 2}}},"
+            " 'wrong': {'model': 'toy', 'nodes': 3, 'params': {'leaders': 2}}},"
             " 'expect': [{'check': 'election-safety', 'is': 'violated'}]}");
     ck_assert_str_eq(run->checks[1].name, "election-safety");
-    ck_assert_str_eq(run->checks[1].label, "election-safety of bad");
+    ck_assert_str_eq(run->checks[1].label, "election-safety of wrong");
     ck_assert_int_eq(run->checks[0].result.verdict, VERDICT_HOLDS);
     ck_assert_int_eq(run->checks[1].result.verdict, VERDICT_VIOLATED);
     ck_assert_int_eq(run->verdict, VERDICT_HOLDS);
@@ -192,7 +192,7 @@ START_TEST(rows_of_one_name_say_whose_they_are) {
     expect_labels((const char *const[]){"linearizable", "no-lost-writes", INVARIANTS, NULL});
     tear_down();
     execute(TWO_SHOPS("{'check': 'progress'}"));
-    expect_labels((const char *const[]){"progress of shop", "progress of bank", INVARIANTS, NULL});
+    expect_labels((const char *const[]){"progress of bank", "progress of shop", INVARIANTS, NULL});
     ck_assert_str_eq(run->checks[1].name, "progress");
 }
 END_TEST
@@ -201,7 +201,7 @@ START_TEST(checks_are_listed_by_what_they_judge_and_some_in_turn) {
     execute(TWO_SHOPS("{'check': 'progress'}, {'check': 'stable-leader'}, {'check': 'monotonic-reads'},"
                       " {'check': 'sequential'}, {'check': 'exactly-once'}, {'check': 'read-your-writes'}"));
     expect_labels((const char *const[]){"sequential", "read-your-writes", "monotonic-reads", "exactly-once",
-                                        "progress of shop", "progress of bank", INVARIANTS, "stable-leader", NULL});
+                                        "progress of bank", "progress of shop", INVARIANTS, "stable-leader", NULL});
 }
 END_TEST
 

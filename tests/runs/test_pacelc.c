@@ -21,6 +21,7 @@ static struct run *run;
     " 'faults': [{'name': 'cut', 'at': '5s', 'for': '5s', 'partition': " partition "}],"                               \
     " 'expect': [" expect "]}"
 #define IN_BOTH "{'a': 4, 'b': 4}"
+#define IN_ONE "{'a': 8}"
 #define REGIONS "{'groups': [['a'], ['b']]}"
 
 static void execute(const char *text) {
@@ -56,18 +57,18 @@ START_TEST(another_label_is_violated_with_the_reason) {
 END_TEST
 
 START_TEST(a_linearizable_design_cannot_serve_a_side_that_no_request_reaches) {
-    execute(RAFT("8", REGIONS, "{'pacelc': 'PC/EC'}"));
+    execute(RAFT(IN_ONE, REGIONS, "{'pacelc': 'PC/EC'}"));
     ck_assert_int_eq(run->verdict, VERDICT_HOLDS);
     ck_assert_uint_eq(measures_side(run->measures, 1)->asked[OP_WRITE], 0);
 }
 END_TEST
 
 START_TEST(a_side_that_no_request_reaches_decides_nothing) {
-    execute(STORE("'model': 'leader', 'params': {'replication': 'async', 'failover': 'never', 'reads': 'any'}", "8",
+    execute(STORE("'model': 'leader', 'params': {'replication': 'async', 'failover': 'never', 'reads': 'any'}", IN_ONE,
                   REGIONS, "{'pacelc': 'PC'}"));
     ck_assert_int_eq(run->verdict, VERDICT_INCONCLUSIVE);
     ck_assert_mem_eq(pacelc_of_run(run, 0)->verdict.label, "P?", 2);
-    ck_assert_uint_gt(measures_side_other(run->measures, 0)->asked[OP_READ], 0);
+    ck_assert_uint_eq(measures_side(run->measures, 1)->asked[OP_READ], 0);
 }
 END_TEST
 
@@ -128,7 +129,7 @@ START_TEST(another_system_and_its_clients_change_no_number_of_the_first_one) {
     pacelc_json(run, &(struct json_writer){.out = &alone, .is_part = true});
     tear_down();
     execute(STORES(", 'ap': {'model': 'quorum', 'nodes': 3, 'params': {'n': 3, 'r': 1, 'w': 1}}",
-                   ", 'a': {'kind': 'kv', 'target': 'ap', 'clients': 4, 'arrivals': {'poisson': '50/s'}}"));
+                   ", 'd': {'kind': 'kv', 'target': 'ap', 'clients': 4, 'arrivals': {'poisson': '50/s'}}"));
     pacelc_json(run, &(struct json_writer){.out = &both, .is_part = true});
     alone.bytes[alone.length - strlen("\n}")] = '\0';
     both.bytes[strlen(alone.bytes)] = '\0';

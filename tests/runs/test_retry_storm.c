@@ -127,8 +127,9 @@ END_TEST
     "{'title': 't', 'defaults': 'textbook', 'duration': '60s', 'warmup': '1s', 'network': {'latency': '0.5ms'},"       \
     " 'systems': {'idle': {'model': 'station', 'nodes': 2},"                                                           \
     "  'db': {'model': 'station', 'nodes': 2, 'cores': 4, 'service': {'request': '40ms'}, 'queue': {'limit': 200}}},"  \
-    " 'workload': {'kind': 'requests', 'target': 'db', 'clients': 100, 'arrivals': {'uniform': '120/s'},"              \
-    "  'deadline': '3s', 'retries': " THREE "},"                                                                       \
+    " 'workloads': {'few': {'kind': 'requests', 'target': 'idle', 'arrivals': {'uniform': '1/s'}},"                    \
+    "  'many': {'kind': 'requests', 'target': 'db', 'clients': 100, 'arrivals': {'uniform': '120/s'},"                 \
+    "  'deadline': '3s', 'retries': " THREE "}},"                                                                      \
     " 'faults': [{'at': '11s', 'for': '10s', 'slow-node': {'of': 'db', 'times': 20}}]}"
 
 START_TEST(a_storm_belongs_to_one_system_and_names_a_node_of_it) {

@@ -26,16 +26,17 @@ static const struct {
      "bad.json:1:1: 'systems' is missing; expected an object of systems, such as {'store': {'model': 'raft', 'nodes': "
      "3}}\n"},
     {"version", TOP("'version': 3"),
-     "bad.json:3:12: version: found 3; expected 1 or 2, the version of the scenario language\n"},
+     "bad.json:3:12: version: found 3; expected 1 or 2; if a newer Spacelike wrote this file, read it with that one\n"},
     {"unknown key", TOP("'sede': 1"),
-     "bad.json:3:1: unknown key 'sede'; expected one of $schema, version, extends, let, title, question, answer, seed, "
-     "tie_salt, chance, reseed, duration, warmup, outage_after, available_at, inputs, network, machine, systems, "
+     "bad.json:3:1: unknown key 'sede'; expected one of $schema, defaults, extends, let, title, question, answer, "
+     "seed, "
+     "tie_salt, reseed, duration, warmup, outage_after, available_at, inputs, network, machine, systems, "
      "designs, "
      "tables, "
      "workload, "
      "workloads, "
      "phases, "
-     "faults, steps, expect, allow, deny, vary, ...; did you mean 'seed'?\n"},
+     "faults, steps, expect, allow, deny, vary, guesses, ...; did you mean 'seed'?\n"},
     {"unknown key of a system", SYSTEM("'nodez': 3"),
      "bad.json:3:1: systems.store: unknown key 'nodez'; expected one of model, like, nodes, params, disk, clock, "
      "cores, "

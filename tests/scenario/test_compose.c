@@ -78,7 +78,7 @@ static const struct fake_params *params_of(const struct scenario *scenario) {
 START_TEST(a_file_is_merged_over_the_one_it_extends) {
     write_file("over.json", "{\"extends\": \"base.json\", \"title\": \"over\", \"let\": {\"beat\": \"30ms\"},\n"
                             "\"network\": {\"latency\": {\"constant\": \"1ms\"}, \"loss\": null},\n"
-                            "\"systems\": {\"store\": {\"nodes\": 3}, \"more\": {\"model\": \"plain\"}},\n"
+                            "\"systems\": {\"store\": {\"nodes\": 3}, \"third\": {\"model\": \"plain\"}},\n"
                             "\"faults\": [{\"at\": \"3s\", \"restart\": \"leader\"}]}");
     struct scenario *scenario = read_file("over.json", NULL, 0);
     ck_assert_msg(scenario != NULL, "%s", errors.bytes);
@@ -154,9 +154,9 @@ START_TEST(an_extra_operation_can_be_spelt_out) {
 END_TEST
 
 START_TEST(both_names_of_a_key_at_once_are_told) {
-    write_file("a.json", WITH_WORKLOAD("\"extra_operations\": [\"1s\"], \"extra_operations\": [\"1s\"]") "}");
+    write_file("a.json", WITH_WORKLOAD("\"besides\": [\"1s\"], \"extra_operations\": [\"1s\"]") "}");
     ck_assert_ptr_null(read_file("a.json", NULL, 0));
-    check_errors("a.json:2:41: found both \"extra_operations\" and \"extra_operations\", two names for the same key; "
+    check_errors("a.json:2:41: found both \"extra_operations\" and \"besides\", two names for the same key; "
                  "expected one "
                  "of them\n");
 }
@@ -377,9 +377,9 @@ START_TEST(a_set_path_names_one_of_several_workloads) {
                                "{\"s\": {\"model\": \"fake\"}}, "
                                "\"workloads\": {\"shop\": {\"kind\": \"kv\"}, \"eu\": {\"kind\": \"kv\"}}}");
     check_set("workload.clients=3",
-              "--set 1:1: workload: the scenario has several workloads; expected a path such as workloads.shop\n");
+              "--set 1:1: workload: the scenario has several workloads; expected a path such as workloads.eu\n");
     check_set("workloads.shp.clients=3",
-              "--set 1:1: workloads.shp: unknown workload \"shp\"; expected one of shop, eu; did you mean \"shop\"?\n");
+              "--set 1:1: workloads.shp: unknown workload \"shp\"; expected one of eu, shop; did you mean \"shop\"?\n");
 }
 END_TEST
 

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-static const char text[] = "{\"defaults\": \"textbook\", \"title\": \"t\", \"defaults\": \"textbook\", \"duration\": "
+static const char text[] = "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": "
                            "\"9s\", \"network\": {\"latency\": "
                            "\"2ms\"}, \"systems\": {\"store\": "
                            "{\"model\": \"fake\", \"nodes\": 3, \"params\": {\"count\": 4}}}, \"workload\": {\"kind\": "

@@ -63,7 +63,7 @@ START_TEST(whole_file_keys_are_read) {
     ck_assert_int_eq(scenario->outage_after, 2 * SIM_SECOND);
     ck_assert(scenario->is_large);
     ck_assert_uint_eq(scenario->node_count, 6);
-    ck_assert_uint_eq(scenario->endpoint_count, 6 + 5 + 4 + 1 + 1);
+    ck_assert_uint_eq(scenario->endpoint_count, 6 + 5 + 4 + 2 + 2);
     ck_assert_uint_eq(scenario->price_count, 2);
     ck_assert_str_eq(scenario->prices[1].name, "cross_region_gib");
     ck_assert_double_eq(scenario->prices[1].amount, 0.02);
@@ -162,7 +162,7 @@ START_TEST(a_workload_is_read) {
     ck_assert_uint_eq(shop->clients, 5);
     ck_assert_uint_eq(shop->first_client, 6);
     for (uint32_t i = 0; i < 5; i++) {
-        ck_assert_uint_eq(shop->client_regions[i], i < 2 ? 0 : 1);
+        ck_assert_uint_eq(shop->client_regions[i], i < 3 ? 0 : 1);
     }
     ck_assert_int_eq(shop->arrivals, ARRIVALS_POISSON);
     ck_assert_double_eq(shop->rate, 500);
@@ -367,7 +367,7 @@ START_TEST(notes_are_not_in_the_hash_of_a_run) {
         bool is_same_run, has_same_expectations;
     } cases[] = {
         {"{\"title\": \"t\", \"duration\": \"1s\", " REST "}", true, true},
-        {"{\"defaults\": \"textbook\", \"title\": \"u\", \"question\": \"v?\", \"answer\": \"w\", \"size\": \"large\", "
+        {"{\"title\": \"u\", \"question\": \"v?\", \"answer\": \"w\", \"size\": \"large\", "
          "\"duration\": \"1s\", " REST ", \"vary\": {\"seed\": [1, 2]}}",
          true, true},
         {"{\"title\": \"t\", \"duration\": \"1s\", " REST ", \"expect\": [{\"check\": \"linearizable\"}]}", true,
@@ -559,7 +559,7 @@ START_TEST(clients_in_regions_use_the_nearest_node_without_a_leader) {
         bool is_doubtful;
     } cases[] = {
         {IN_REGIONS("plain", PLACED, "{\"us\": 2, \"eu\": 2}"), ROUTE_NEAREST, false},
-        {IN_REGIONS("plain", PLACED, "4"), ROUTE_RANDOM, false},
+        {IN_REGIONS("plain", PLACED, "4"), ROUTE_NEAREST, false},
         {IN_REGIONS("fake", PLACED, "{\"us\": 2, \"eu\": 2}"), ROUTE_LEADER, false},
         {IN_REGIONS("plain", "", "{\"us\": 2, \"eu\": 2}"), ROUTE_RANDOM, true},
     };

@@ -84,7 +84,7 @@ def run_real(spacelike: Path, given: Json, folder: Path) -> Json:
             raise Failure(check["detail"])
     if "bulk" in given["workloads"] and "database snapshot" not in (out / "programs.log").read_text():
         raise Failure("the follower needed no snapshot")
-    return {"scenario": {"revision": read(out / "timeline.json")["revision"], **scenario}, **read_run(out, scenario)}
+    return {"scenario": scenario, **read_run(out, scenario)}
 
 
 def find_leader(spacelike: Path, file: Path, seed: int, at: str) -> str:
@@ -94,11 +94,11 @@ def find_leader(spacelike: Path, file: Path, seed: int, at: str) -> str:
 
 def run_models(spacelike: Path, real: Json, count: int, folder: Path) -> List[Json]:
     """Takes seeds with the real run's first leader. That run has no twin, so normal service ends at the fault here too."""
-    scenario: Json = real["scenario"]  # with its revision, so each client asks the node that it asked there
+    scenario: Json = real["scenario"]
     whole, calm = folder / "model.json", folder / "calm.json"
     folder.mkdir(parents=True, exist_ok=True)
     whole.write_text(json.dumps(scenario))
-    calm.write_text(json.dumps({**scenario, "defaults": "textbook", "duration": scenario["faults"][0]["at"], "faults": [],
+    calm.write_text(json.dumps({**scenario, "duration": scenario["faults"][0]["at"], "faults": [],
                                 "workloads": {"users": scenario["workloads"]["users"]}}))
     runs = []
     for seed in range(scenario["seed"], scenario["seed"] + MOST_SEEDS):

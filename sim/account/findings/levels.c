@@ -53,7 +53,7 @@ static bool had_time_to_recover(const struct run *run) {
 static bool is_serious(const struct run *run, const struct run_finding *finding) {
     switch (finding->kind) {
     case FINDING_FAILS_WITHOUT_FAULT:
-        return finding->most * (1 - load_rejected_part(run->load)) > MANY_FAILURES;
+        return finding->most * (1 - load_calm_rejected_part(run->load)) > MANY_FAILURES;
     case FINDING_NO_RECOVERY:
         return finding->most > 0;
     case FINDING_REQUESTS_HANG:
@@ -70,15 +70,6 @@ static bool fails_unexpected(const struct run *run, const struct run_finding *fi
 }
 
 /* ---- "allow" and "deny" ---- */
-
-static bool is_listed(const struct finding_list *list, enum finding_kind kind) {
-    for (uint32_t i = 0; i < list->count; i++) {
-        if (list->kinds[i] == (int32_t)kind) {
-            return true;
-        }
-    }
-    return false;
-}
 
 /* Whether the finding is a worse form of this kind. */
 static bool is_worse_form(const struct run_finding *finding, enum finding_kind of) {
@@ -111,8 +102,8 @@ static bool is_worse_form(const struct run_finding *finding, enum finding_kind o
 }
 
 static bool is_allowed(const struct scenario *scenario, enum finding_kind kind) {
-    return is_listed(&scenario->allowed, kind) ||
-           (kind == FINDING_CLIENTS_WAIT && is_listed(&scenario->allowed, FINDING_REQUESTS_FAIL));
+    return finding_list_has(&scenario->allowed, kind) ||
+           (kind == FINDING_CLIENTS_WAIT && finding_list_has(&scenario->allowed, FINDING_REQUESTS_FAIL));
 }
 
 static bool is_denied(const struct scenario *scenario, const struct run_finding *finding) {
@@ -121,7 +112,7 @@ static bool is_denied(const struct scenario *scenario, const struct run_finding 
             return true;
         }
     }
-    return is_listed(&scenario->denied, finding->kind);
+    return finding_list_has(&scenario->denied, finding->kind);
 }
 
 /* ---- The whole ---- */

@@ -19,11 +19,20 @@ static const struct workload_config *find_silent_workload(const struct run *run)
     return NULL;
 }
 
+bool lack_is_idle_check(const struct run *run, const struct run_check *check) {
+    return run->scenario->workload_count == 0 && text_is_same(check->name, "littles-law");
+}
+
 /* Some guarantees need no clients, such as that of one leader in a term. Some models serve none. */
 static bool needs_clients(const struct run *run) {
     const struct scenario *scenario = run->scenario;
-    if (scenario->workload_count > 0 || run->check_count > 0 || scenario_has_programs(scenario)) {
+    if (scenario->workload_count > 0 || scenario_has_programs(scenario)) {
         return false;
+    }
+    for (uint32_t i = 0; i < run->check_count; i++) {
+        if (!lack_is_idle_check(run, &run->checks[i])) {
+            return false;
+        }
     }
     for (uint32_t i = 0; i < scenario->system_count; i++) {
         if (scenario->systems[i].model->operations == 0) {

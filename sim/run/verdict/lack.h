@@ -14,4 +14,7 @@ const char *lack_of_run(const struct run *run);
 bool lack_has_measured_load(const struct run *run);
 extern const char lack_of_measured_load[]; /* says so, and what to do */
 
+/* Without clients, the queues hold only what the nodes tell each other, and their balance tests no design. */
+bool lack_is_idle_check(const struct run *run, const struct run_check *check);
+
 #endif

@@ -32,9 +32,8 @@ void trial_watch(void) {
 static bool has_judged_check(const struct run *run) {
     for (uint32_t i = 0; i < run->check_count; i++) {
         const struct check_result *result = &run->checks[i].result;
-        /* Without clients, the queues hold only what the nodes tell each other, and their balance tests no design. */
-        const bool is_idle = run->scenario->workload_count == 0 && text_is_same(run->checks[i].name, "littles-law");
-        if (result->verdict != VERDICT_INCONCLUSIVE && result->looked_at > 0 && !is_idle) {
+        if (result->verdict != VERDICT_INCONCLUSIVE && result->looked_at > 0 &&
+            !lack_is_idle_check(run, &run->checks[i])) {
             return true;
         }
     }

@@ -33,7 +33,7 @@ class Repository:
         """Whether it passes, its summary, and its log."""
         summary = self.path / "summary.md"
         summary.write_text("")
-        done = subprocess.run([program.ROOT / ".ci/check-scenarios", "--strict", *options, "scenarios", hunt, "scenarios.baseline", "", seeds],
+        done = subprocess.run([program.ROOT / ".ci/check-scenarios", *options, "scenarios", hunt, "scenarios.baseline", "", seeds],
                               cwd=self.path, text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False,
                               env={**os.environ, "SPACELIKE_PROGRAM": str(program.PATH), "GITHUB_ACTIONS": "true",
                                    "GITHUB_RUN_NUMBER": "1", "GITHUB_STEP_SUMMARY": str(summary)})

@@ -178,11 +178,11 @@ static const struct {
      "g/1 restarts\n"
      "timer back fires at g/1; g/1 is leader of term 1\n"
      "election-safety: g/2 (since 0.020 s) and g/1 (since 0.040 s) are both leader of term 1.\n",
-     "{'title':'t','network':{'latency':'1ms','links':[{'from':'h','to':'g/1','latency':'2ms'}],"
-     "'messages':{'brittle.ping':{'latency':'1ms'}}},'systems':{'h':{'model':'brittle','disk':{'sync':'10us'},"
+     "{'defaults':'textbook','title':'t','network':{'latency':'1ms','links':[{'from':'f','to':'g/1','latency':'2ms'}],"
+     "'messages':{'brittle.ping':{'latency':'1ms'}}},'systems':{'f':{'model':'brittle','disk':{'sync':'10us'},"
      "'clock':{'drift_ppm':-999999}},'g':{'model':'brittle','nodes':2,'params':{'on':'crash'},"
      "'disk':{'sync':'10us'},'clock':{'drift_ppm':-999999}}},"
-     "'defaults': 'textbook', 'duration':'13ms','faults':[{'at':'2ms','for':'2ms','crash':'g/2'},"
+     "'machine':'ideal','duration':'13ms','faults':[{'at':'2ms','for':'2ms','crash':'g/2'},"
      "{'at':'6ms','fire-timer':{'of':'g/2','timer':'back'}},{'at':'8ms','for':'2ms','crash':'g/1'},"
      "{'at':'12ms','fire-timer':{'of':'g/1','timer':'back'}}],'expect':[{'check':'election-safety'}]}"},
     /* With a message that takes 1 ms, a step takes 4 ms. The message is delayed accordingly. */
@@ -193,11 +193,11 @@ static const struct {
      "timer ping fires at g/1\n"
      "deliver brittle.ping g/1 -> g/2 (10 B); g/2 is leader of term 1\n"
      "election-safety: g/1 (since 0.000 s) and g/2 (since 0.026 s) are both leader of term 1.\n",
-     "{'title':'t','network':{'latency':'1ms','links':[{'from':'h','to':'g/1','latency':'2ms'}],"
-     "'messages':{'brittle.ping':{'latency':'1ms'}}},'systems':{'h':{'model':'brittle','disk':{'sync':'10us'},"
+     "{'defaults':'textbook','title':'t','network':{'latency':'1ms','links':[{'from':'f','to':'g/1','latency':'2ms'}],"
+     "'messages':{'brittle.ping':{'latency':'1ms'}}},'systems':{'f':{'model':'brittle','disk':{'sync':'10us'},"
      "'clock':{'drift_ppm':-999999}},'g':{'model':'brittle','nodes':2,'params':{'on':'latency'},"
      "'disk':{'sync':'10us'},'clock':{'drift_ppm':-999999}}},"
-     "'defaults': 'textbook', "
+     "'machine':'ideal',"
      "'duration':'13ms','faults':[{'at':'7.9999ms','for':'200ns','degrade':{'from':'g/1','to':'g/2',"
      "'delay':'3ms'}},{'at':'4ms','fire-timer':{'of':'g/2','timer':'late'}},"
      "{'at':'8ms','fire-timer':{'of':'g/1','timer':'ping'}}],'expect':[{'check':'election-safety'}]}"},
@@ -208,17 +208,17 @@ static const struct {
      "timer slow fires at g/2\n"
      "disk of g/2 is synced; g/2 is leader of term 1\n"
      "election-safety: g/1 (since 0.000 s) and g/2 (since 0.007 s) are both leader of term 1.\n",
-     "{'title':'t','network':{'latency':'1ms','links':[{'from':'h','to':'g/1','latency':'2ms'}],"
-     "'messages':{'brittle.ping':{'latency':'1ms'}}},'systems':{'h':{'model':'brittle','disk':{'sync':'10us'},"
+     "{'defaults':'textbook','title':'t','network':{'latency':'1ms','links':[{'from':'f','to':'g/1','latency':'2ms'}],"
+     "'messages':{'brittle.ping':{'latency':'1ms'}}},'systems':{'f':{'model':'brittle','disk':{'sync':'10us'},"
      "'clock':{'drift_ppm':-999999}},'g':{'model':'brittle','nodes':2,'params':{'on':'disk'},"
      "'disk':{'sync':'10us'},'clock':{'drift_ppm':-999999}}},"
-     "'defaults': 'textbook', "
+     "'machine':'ideal',"
      "'duration':'4.05001ms','faults':[{'at':'100ns','for':'4.030006ms','slow-disk':{'of':'g/2',"
      "'times':1000000000}},{'at':'2.020004ms','fire-timer':{'of':'g/2','timer':'slow'}}],"
      "'expect':[{'check':'election-safety'}]}"},
     /* Clients take turns. The second client does nothing, so its turns are silent. The other workload is left out. */
     {"asked",
-     ",'workloads':{'other':{'kind':'kv','target':'h','arrivals':{'uniform':'1/s'}},"
+     ",'workloads':{'another':{'kind':'kv','target':'f','arrivals':{'uniform':'1/s'}},"
      "'one':{'kind':'kv','target':'g','clients':2,'arrivals':{'uniform':'1/"
      "s'},'route':'key','mix':{'write':1},'keys':{'uniform':{'count':1}}}}",
      {.operations = 3},
@@ -232,13 +232,13 @@ static const struct {
      "deliver request one/1 -> g/1 (104 B): write of key 0\n"
      "deliver brittle.asked g/1 -> g/2 (10 B); g/2 is leader of term 1\n"
      "election-safety: g/1 (since 0.000 s) and g/2 (since 4.002 s) are both leader of term 1.\n",
-     "{'title':'t','network':{'latency':'1ms','links':[{'from':'h','to':'g/1','latency':'2ms'}],"
-     "'messages':{'brittle.ping':{'latency':'1ms'}}},'systems':{'h':{'model':'brittle','disk':{'sync':'10us'},"
+     "{'defaults':'textbook','title':'t','network':{'latency':'1ms','links':[{'from':'f','to':'g/1','latency':'2ms'}],"
+     "'messages':{'brittle.ping':{'latency':'1ms'}}},'systems':{'f':{'model':'brittle','disk':{'sync':'10us'},"
      "'clock':{'drift_ppm':-999999}},'g':{'model':'brittle','nodes':2,'params':{'on':'asked'},"
      "'disk':{'sync':'10us'},'clock':{'drift_ppm':-999999}}},"
      "'workloads':{'one':{'kind':'kv','target':'g','clients':2,'route':'key','mix':{'write':1},"
      "'keys':{'uniform':{'count':1}},'arrivals':{'trace':['4ms','15.999ms','16ms','27.999ms','28ms']}}},"
-     "'defaults': 'textbook', "
+     "'machine':'ideal',"
      "'duration':'37ms','faults':[{'at':'15.9989ms','for':'200ns','degrade':{'from':'clients','loss':1}},"
      "{'at':'27.9989ms','for':'200ns','degrade':{'from':'clients','loss':1}},"
      "{'at':'3.9999ms','for':'200ns','degrade':{'from':'clients','to':'g/1','delay':'3ms'}},"
@@ -255,9 +255,9 @@ START_TEST(the_shortest_order_that_breaks_something_is_written) {
     text_add(
         &text,
         "{'title':'t','question':'q','defaults': 'textbook', 'duration':'9s','network':{'latency':'1ms','loss':0.1,"
-        "'links':[{'from':'h','to':'g/1','latency':'2ms','loss':0.5}],"
+        "'links':[{'from':'f','to':'g/1','latency':'2ms','loss':0.5}],"
         "'messages':{'brittle.ping':{'latency':'1ms','duplicate':0.5}}},"
-        "'systems':{'h':{'model':'brittle'},"
+        "'systems':{'f':{'model':'brittle'},"
         "'g':{'model':'brittle','nodes':2,'params':{'on':'%s'},'service':{'default':'1ms'}}}%s}",
         found[_i].reason, found[_i].more);
     struct scenario *scenario = brittle_scenario(text.bytes);

@@ -128,12 +128,11 @@ START_TEST(challenge_is_read) {
                        "{'name': 'fast'}]}], 'start': {'Beat': 'fast'}, " SOLUTION),
              NULL, 0);
     ck_assert_ptr_null(scenario); /* a path below a number */
-    scenario = read(
-        CHALLENGE(
-            "'chapter': 'c', 'budget': 10, 'choices': [" NODES ", {'name': 'Time', 'options': [{'name': 'long', 'set': "
-            "{'defaults': 'textbook', 'duration': '60s'}}, {'name': "
-            "'short', 'set': {'defaults': 'textbook', 'duration': '9s'}}]}], 'start': {'Time': 'short'}, " SOLUTION),
-        NULL, 0);
+    scenario = read(CHALLENGE("'chapter': 'c', 'budget': 10, 'choices': [" NODES
+                              ", {'name': 'Time', 'options': [{'name': 'long', 'set': "
+                              "{'duration': '60s'}}, {'name': "
+                              "'short', 'set': {'duration': '9s'}}]}], 'start': {'Time': 'short'}, " SOLUTION),
+                    NULL, 0);
     ck_assert_msg(scenario != NULL, "%s", errors.bytes);
     const struct challenge *challenge = scenario->challenge;
     ck_assert_str_eq(challenge->chapter, "c");

@@ -9,7 +9,7 @@
 
 /* The leader is killed at 12 s of 60 s, and the others wait for an election timeout. */
 static const char text[] =
-    "{\"defaults\": \"textbook\", \"title\": \"t\", \"defaults\": \"textbook\", \"duration\": \"60s\", \"warmup\": "
+    "{\"defaults\": \"textbook\", \"title\": \"t\", \"duration\": \"60s\", \"warmup\": "
     "\"2s\", \"systems\": {\"store\": "
     "{\"model\": "
     "\"raft\", \"nodes\": 3}}, \"workload\": {\"kind\": \"kv\", \"clients\": 10, \"arrivals\": {\"poisson\": "

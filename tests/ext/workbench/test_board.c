@@ -113,9 +113,8 @@ START_TEST(an_overload_is_never_good) {
     struct shown *calm = show(server, goals[_i], NULL, NULL),
                  *busy = show(server, "workload.arrivals.uniform=110/s", goals[_i], calm);
     ck_assert_str_eq(words_at(calm, "sentence.tone"), "good");
-    ck_assert_str_eq(words_at(busy, "sentence.tone"), _i == 0 ? "bad" : "plain");
-    ck_assert_ptr_nonnull(
-        strstr(words_at(busy, _i == 0 ? "sentence.lead" : "sentence.rest"), "queue for the cores of api grows by 10"));
+    ck_assert_str_eq(words_at(busy, "sentence.tone"), "bad");
+    ck_assert_ptr_nonnull(strstr(words_at(busy, "sentence.lead"), "queue for the cores of api grows by 10"));
     ck_assert_ptr_nonnull(strstr(words_at(busy, "sentence.rest"), " at 110 requests a second"));
     ck_assert_ptr_nonnull(strstr(words_at(busy, "sentence.cause"), "api is overloaded"));
     ck_assert_str_eq(words_at(busy, "change.tone"), "worse");
@@ -396,18 +395,18 @@ START_TEST(the_timeline_has_the_lanes_of_the_plots) {
         "'arrivals': {'uniform': '100/s'}, 'retries': {'timeout': '1s', 'attempts': 20}, 'deadline': '10s'},"
         "'faults': [{'at': '5s', 'for': '5s', 'partition': {'isolate': 'ap-northeast-1'}}]}";
     struct shown *it = show(regions, NULL, NULL, NULL);
-    ck_assert_str_eq(words_at(it, "lanes.0.label"), "Virginia");
-    ck_assert_str_eq(words_at(it, "lanes.1.label"), "Tokyo");
-    ck_assert_str_eq(words_at(it, "lanes.1.region"), "ap-northeast-1");
+    ck_assert_str_eq(words_at(it, "lanes.1.label"), "Virginia");
+    ck_assert_str_eq(words_at(it, "lanes.0.label"), "Tokyo");
+    ck_assert_str_eq(words_at(it, "lanes.0.region"), "ap-northeast-1");
     ck_assert_str_eq(words_at(it, "bands.0.words"), "Tokyo is cut off");
-    ck_assert_str_eq(words_at(it, "lanes.1.words.10"), "warm-up");
-    ck_assert_ptr_eq(strstr(words_at(it, "lanes.1.words.70"), "0 of "), words_at(it, "lanes.1.words.70"));
-    ck_assert_ptr_null(strstr(words_at(it, "lanes.0.picture"), "vermilion"));
-    ck_assert_ptr_nonnull(strstr(words_at(it, "lanes.1.picture"), "vermilion"));
-    ck_assert_str_eq(words_at(it, "lanes.1.gaps.1.words"), "no requests");
-    ck_assert_double_eq_tol(item_at(it, "lanes.1.gaps.1.from")->valuedouble, 16, 0.2);
-    ck_assert_str_eq(words_at(it, "lanes.1.stops.0.words"), "not served for 5 s");
-    ck_assert_double_eq(item_at(it, "lanes.1.stops.0.to")->valuedouble, 10);
+    ck_assert_str_eq(words_at(it, "lanes.0.words.10"), "warm-up");
+    ck_assert_ptr_eq(strstr(words_at(it, "lanes.0.words.70"), "0 of "), words_at(it, "lanes.0.words.70"));
+    ck_assert_ptr_null(strstr(words_at(it, "lanes.1.picture"), "vermilion"));
+    ck_assert_ptr_nonnull(strstr(words_at(it, "lanes.0.picture"), "vermilion"));
+    ck_assert_str_eq(words_at(it, "lanes.0.gaps.1.words"), "no requests");
+    ck_assert_double_eq_tol(item_at(it, "lanes.0.gaps.1.from")->valuedouble, 16, 0.2);
+    ck_assert_str_eq(words_at(it, "lanes.0.stops.0.words"), "not served for 5 s");
+    ck_assert_double_eq(item_at(it, "lanes.0.stops.0.to")->valuedouble, 10);
     /* Tokyo sends 50 requests a second. Those of the cut wait, and so do those of the round trip before it. */
     ck_assert_double_eq_tol((double)it->board.course.waited, 50 * 5.15, 2);
     ck_assert_uint_eq(it->board.course.failed, it->board.course.waited);

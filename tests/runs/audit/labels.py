@@ -3,7 +3,7 @@
 import re
 
 from ordinary import REGIONS, typed_names
-from stored import COUNT, SHARE, TIME, quantile, ratio, shows, stale
+from stored import COUNT, SHARE, TIME, quantile, ratio, regions_of_clients, shows, stale
 
 PLACED = rf"(?:kv in )?(?:{'|'.join(REGIONS)})(?: \d)?"
 SIDE = rf"(kv/\d(?:, \d)*|{PLACED}(?:, {PLACED})*)"
@@ -23,10 +23,14 @@ def sides_of(run):
 
 def confined_clients(run, side):
     """Clients go with the side that has all nodes of their region. Nodes take the three regions in turn."""
-    if run.scenario["workload"]["clients"] == 6:
-        return set()
-    nodes = run.scenario["systems"]["kv"]["nodes"]
-    return {client for client in range(6) if all(f"kv/{node + 1}" in side for node in range(client // 2, nodes, len(REGIONS)))}
+    system, clients = run.scenario["systems"]["kv"], run.scenario["workload"]["clients"]
+    nodes = system["nodes"]
+    if clients == 6:
+        if "placement" not in system or nodes == 1:
+            return set()
+        clients = dict.fromkeys(REGIONS[:nodes], 6 // min(nodes, len(REGIONS)))
+    return {client for client, region in enumerate(regions_of_clients(clients))
+            if all(f"kv/{node + 1}" in side for node in range(REGIONS.index(region), nodes, len(REGIONS)))}
 
 
 def is_served(run, side, it):

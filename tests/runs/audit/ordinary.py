@@ -96,7 +96,7 @@ def scenario(seed):
     pick = random.Random(seed).choice
     design = STORES[seed % len(STORES)]
     parts, letters = store(pick, design) if design else feed(pick)
-    return {"title": "Audit", "seed": seed, "duration": "15s", "warmup": pick(["0s", "2s", "2s"]), **parts}, letters
+    return {"title": "Audit", "defaults": "textbook", "seed": seed, "duration": "15s", "warmup": pick(["0s", "2s", "2s"]), **parts}, letters
 
 
 def typed_names(scenario):

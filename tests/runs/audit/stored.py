@@ -13,6 +13,11 @@ COUNT = r"([\d,.]+(?: k)?)"
 TIME = r"([\d.]+ [mu]?s)"
 
 
+def regions_of_clients(clients):
+    """The region of each client, by its number: the region with the most clients comes first, and names break a tie."""
+    return [name for name in sorted(clients, key=lambda it: (-clients[it], it)) for _ in range(clients[name])]
+
+
 def shown_range(text):
     """The values that round to a figure as it is shown: "47%", "1.2 s", "1,480". Zeros at the end may have been dropped."""
     if text in ("all", "none", "0%", "100%"):

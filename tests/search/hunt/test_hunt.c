@@ -114,8 +114,8 @@ START_TEST(a_finding_is_written_with_what_it_needs) {
     struct hunt_result *result = hunt_for("[{\"sometimes\": \"fault\"}]", "\"on\": \"start\"",
                                           (struct hunt_options){.seed_first = 7, .seed_last = 9}, &written);
     cJSON *root = cJSON_Parse(written.bytes);
-    ck_assert_str_eq(root->child->string, "title");
-    ck_assert_str_eq(root->child->next->string, "answer");
+    ck_assert_str_eq(root->child->next->string, "title");
+    ck_assert_str_eq(root->child->next->next->string, "answer");
     char *title = brittle_line(json_get(root, "title")), *answer = brittle_line(json_get(root, "answer")),
          *expect = brittle_line(json_get(root, "expect")), *faults = brittle_line(json_get(root, "faults"));
     ck_assert_str_eq(title, "'election-safety is violated: t'");

@@ -204,8 +204,9 @@ static void expect_saved(const char *found, const char *members) {
 START_TEST(what_does_not_matter_goes) {
     struct shrink_result result = shrink(large, &(struct shrink_options){.models = &models});
     expect_saved(result.scenario.bytes, "{\n"
+                                        "  \"defaults\": \"textbook\",\n"
                                         "  \"title\": \"All there is\",\n"
-                                        "  \"defaults\": \"textbook\", \"duration\": \"1.03s\",\n"
+                                        "  \"duration\": \"1.03s\",\n"
                                         "  \"systems\": {\n"
                                         "    \"store\": {\n"
                                         "      \"model\": \"fragile\",\n"
@@ -281,8 +282,9 @@ START_TEST(what_is_judged_in_the_end_keeps_its_faults_and_the_calm_after_them) {
                "'faults': [{'at': '1s', 'for': '100ms', 'crash': 'store/2'}], 'expect': [{'check': 'convergence'}]}",
                &(struct shrink_options){.models = &models, .most_runs = 68});
     expect_saved(result.scenario.bytes, "{\n"
+                                        "  \"defaults\": \"textbook\",\n"
                                         "  \"title\": \"Forgotten\",\n"
-                                        "  \"defaults\": \"textbook\", \"duration\": \"603.37s\",\n"
+                                        "  \"duration\": \"603.37s\",\n"
                                         "  \"systems\": {\n"
                                         "    \"store\": {\n"
                                         "      \"model\": \"forgetful\",\n"

@@ -45,7 +45,7 @@ static void expect_step(bool (*take)(struct shrink *shrink), const struct step *
     cJSON_Delete(shrink.best);
 }
 
-#define HEAD "{'title':'t','defaults': 'textbook', 'duration':'3s','seed':1,"
+#define HEAD "{'title':'t','defaults':'textbook','duration':'3s','seed':1,"
 #define GROUP(nodes, reason) "'systems':{'g':{'model':'brittle','nodes':" nodes ",'params':{'on':'" reason "'}}}"
 
 /* ---- Faults ---- */
@@ -301,7 +301,7 @@ END_TEST
 
 /* ---- Times: nodes have to restart 20 ms before the end ---- */
 
-#define SHORT(duration) "{'title':'t','defaults': 'textbook', 'duration':'" duration "','seed':1,"
+#define SHORT(duration) "{'title':'t','defaults':'textbook','duration':'" duration "','seed':1,"
 #define CRASH(at, length)                                                                                              \
     SHORT("400ms") GROUP("3", "crash") ",'faults':[{'at':'" at "','for':'" length "','crash':['g/2','g/3']}]}"
 

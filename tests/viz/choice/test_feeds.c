@@ -232,7 +232,8 @@ START_TEST(the_words_follow_from_the_figures) {
                      "Hybrid does the least work here, and its pages are as fast as with push");
 
     choice->rows[2].feed.celebrities = 1;
-    ck_assert_str_eq(feed_headline(choice).text, "Hybrid does the least work here, but no celebrity has posted");
+    ck_assert_str_eq(feed_headline(choice).text, "No design can be recommended, because no celebrity has posted");
+    choice->rows[2].feed.celebrities = 0;
     choice->rows[1].work_noise = choice->rows[2].work_noise = 30;
     ck_assert_str_eq(feed_headline(choice).text, "Hybrid did the least work, but 20 seeds cannot tell it from pull");
     choice->rows[1].work_noise = 0;

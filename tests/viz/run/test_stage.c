@@ -330,8 +330,8 @@ static sim_time next_time(const struct stage_script *script, sim_time at) {
 }
 
 static struct scenario *read_case(int number) {
-    const char *const sets[] = {"duration=4s", "warmup=1s",           "expect=[]",
-                                "answer=-",    cases[number].sets[0], cases[number].sets[1]};
+    const char *const sets[] = {"defaults=textbook", "duration=4s",         "warmup=1s",          "expect=[]",
+                                "answer=-",          cases[number].sets[0], cases[number].sets[1]};
     struct model_list models = {.models = model_registry, .count = model_registry_count};
     struct scenario_options options = {.models = &models, .sets = sets, .set_count = sizeof sets / sizeof sets[0]};
     struct text errors = {0};

@@ -125,7 +125,7 @@ START_TEST(a_new_seed_replaces_nothing_else) {
         fill_in("Type seed", phrase_of("%d", seed).text);
         ck_assert(scenario_now()->seed == (uint64_t)seed && scenario_now()->workload_count == 1 &&
                   scenario_now()->duration == 6 * SIM_SECOND);
-        ck_assert_ptr_nonnull(strstr(text_now(), "\"version\": 2"));
+        ck_assert_ptr_nonnull(strstr(text_now(), "// long enough"));
         press("Undo");
     }
 }

@@ -36,8 +36,8 @@ static void open_player(const char *name, const char *const *sets, uint32_t set_
 static void set_up(void) {
     static const char faults[] = "faults=[{\"name\": \"cut\", \"at\": \"4s\", \"for\": \"4s\", "
                                  "\"partition\": {\"isolate\": \"leader\"}}]";
-    const char *const sets[] = {"duration=12s", faults, "expect=[]", "warmup=1s", "seed=8"};
-    open_player("raft/leader-partition.json", sets, 5);         /* store/1 succeeds store/2 */
+    const char *const sets[] = {"duration=12s", faults, "expect=[]", "warmup=1s", "seed=8", "defaults=textbook"};
+    open_player("raft/leader-partition.json", sets, 6);         /* store/1 succeeds store/2 */
     player_seek(player, 6 * SIM_SECOND);                        /* the middle of the fault */
     for (const char *keys = "nnnniii"; *keys != '\0'; keys++) { /* chooses the new leader, and returns to the story */
         player_type(player, *keys);
@@ -50,9 +50,9 @@ static void tear_down(void) {
 
 /* Opens a run with a violation instead of the one from set_up. */
 static void open_violated(const char *expect) {
-    const char *const sets[] = {"duration=8s", expect};
+    const char *const sets[] = {"duration=8s", expect, "defaults=textbook", "allow=[\"fails-without-fault\"]"};
     tear_down();
-    open_player("raft/vote-not-durable.json", sets, 2);
+    open_player("raft/vote-not-durable.json", sets, 4);
 }
 
 static struct canvas *draw(double width, double height) {

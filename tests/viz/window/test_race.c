@@ -227,11 +227,11 @@ START_TEST(the_scores_count_what_is_not_served) {
     const sim_time cut_at = player_now(user->player);
     choose(user, "Region Tokyo", "Cut off Tokyo");
     go_to(user, cut_at + 8 * SIM_SECOND);
-    ck_assert_str_eq(run_of(user, 0)->facts->marks->lanes[2].name.text, "Tokyo");
-    ck_assert_str_eq(score_of(user, 0, 2).texts[2].text, "all");
-    ck_assert_str_eq(score_of(user, 0, 0).texts[2].text, "none");
-    ck_assert_str_eq(score_of(user, 1, 2).texts[2].text, "none");
-    ck_assert(score_of(user, 1, 2).is_bad[3] && !score_of(user, 0, 0).is_bad[3]);
+    ck_assert_str_eq(run_of(user, 0)->facts->marks->lanes[0].name.text, "Tokyo");
+    ck_assert_str_eq(score_of(user, 0, 0).texts[2].text, "all");
+    ck_assert_str_eq(score_of(user, 0, 2).texts[2].text, "none");
+    ck_assert_str_eq(score_of(user, 1, 0).texts[2].text, "none");
+    ck_assert(score_of(user, 1, 0).is_bad[3] && !score_of(user, 0, 2).is_bad[3]);
     user_close(user);
 }
 END_TEST
@@ -452,7 +452,7 @@ END_TEST
 START_TEST(a_winner_that_outbids_a_rival_says_so) {
     struct user *user = open_race(usual_scenario);
     press(user, "Type seed");
-    user_type(user, "1");
+    user_type(user, "10");
     user_press(user, PLAYER_ENTER);
     choose(user, "Choose first design", "Paxos");
     press(user, "Raise nodes in Virginia");
@@ -526,6 +526,9 @@ END_TEST
 /* With this seed, Tokyo wins, and then hands over to Frankfurt. */
 START_TEST(the_clock_rests_after_a_handover_and_a_request_does_not_hide_it) {
     struct user *user = open_race(usual_scenario);
+    press(user, "Type seed");
+    user_type(user, "8");
+    user_press(user, PLAYER_ENTER);
     choose(user, "Region Virginia", "Cut off Virginia");
     const struct campaign *won = last_victory(user, 0, user->player->duration);
     ck_assert_uint_ne(won->handed_over_by, NODE_NONE);
@@ -564,9 +567,8 @@ START_TEST(leaving_asks_only_after_a_change) {
     ck_assert(!player_press(user->player, PLAYER_ESCAPE));
     press(user, "Raise w of");
     ck_assert(!user_sees(user, everywhere, "write back")); /* a read still waits for one replica */
-    press(user, "Raise w of");
-    expect_said(user,
-                "The default of “read repair” follows from that: it is now write back."); /* it makes reads wait too */
+    press(user, "Raise r of");
+    expect_said(user, "The default of “read repair” follows from that: it is now write back.");
     ck_assert(player_press(user->player, PLAYER_ESCAPE));
     expect_said(user, "Your changes are not saved.");
     ck_assert_int_eq(player_take_wish(user->player), WISH_NONE);

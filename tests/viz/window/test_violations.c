@@ -238,7 +238,7 @@ static struct player *open_file(const char *name, const char *set) {
 }
 
 START_TEST(a_rule_that_the_scenario_does_not_list_names_the_node) {
-    struct player *player = open_file("raft/vote-not-durable.json", "duration=4s");
+    struct player *player = open_file("raft/vote-not-durable.json", "defaults=textbook");
     ck_assert_str_eq(player->loaded->counterexample->check->name, "election-safety");
     ck_assert_uint_eq(player->loaded->counterexample->culprit, 2);
     ck_assert(says(player, "store/3 votes for store/1 in term 5") &&

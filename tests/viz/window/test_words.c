@@ -222,7 +222,7 @@ START_TEST(it_ends_while_there_is_load_and_plays_again_from_the_opening) {
 END_TEST
 
 START_TEST(it_ends_on_the_violation) {
-    open_player("raft/vote-not-durable.json", (const char *const[]){"duration=8s", NULL});
+    open_player("raft/vote-not-durable.json", (const char *const[]){"duration=8s", "defaults=textbook", NULL});
     player_play(player, true);
     player_tick(player, 1e6);
     ck_assert_int_eq(player_now(player), loaded()->facts->violation->at);

@@ -23,6 +23,7 @@ struct search {
     struct steps *steps;
     struct caused_message *messages;
     step_name *senders; /* beside messages */
+    bool *has_ended;    /* likewise */
     uint32_t count;
     struct arrival *arrivals; /* by step */
     uint32_t arrival_count;
@@ -41,7 +42,9 @@ static void on_sent(void *context, const struct message_notice *notice) {
     double usual = is_lost ? cluster_mean_latency(search->run->cluster, notice->from, notice->to) : 0;
     search->messages = memory_grow(search->messages, search->count, sizeof *search->messages);
     search->senders = memory_grow(search->senders, search->count, sizeof *search->senders);
+    search->has_ended = memory_grow(search->has_ended, search->count, sizeof *search->has_ended);
     search->senders[search->count] = steps_last(search->steps);
+    search->has_ended[search->count] = is_lost;
     search->messages[search->count++] = (struct caused_message){
         .transit = {.sent = now,
                     .ends = is_lost ? now + (usual < 1e18 ? (sim_time)usual : 0) : notice->arrives,
@@ -55,25 +58,36 @@ static void on_sent(void *context, const struct message_notice *notice) {
         .cause = MESSAGE_NONE};
 }
 
-/* The oldest matching message that has not arrived yet; MESSAGE_NONE: it was sent before recording started. */
-static uint32_t find_open(struct search *search, const struct message_notice *notice) {
-    sim_time now = world_now(search->run->world);
-    while (search->open < search->count && search->messages[search->open].transit.ends < now) {
+/* The matching message that was due now, or else the oldest that is overdue: it has waited at the receiver's port, or
+ * behind a lost segment. MESSAGE_NONE: it was sent before recording started. */
+static uint32_t take_open(struct search *search, const struct message_notice *notice) {
+    const sim_time now = world_now(search->run->world);
+    while (search->open < search->count &&
+           (search->has_ended[search->open] || search->messages[search->open].transit.ends + prelude < now)) {
         search->open++;
     }
+    uint32_t found = MESSAGE_NONE;
     for (uint32_t i = search->open; i < search->count; i++) {
         const struct message_transit *transit = &search->messages[i].transit;
-        if (transit->ends == notice->arrives && transit->from == notice->from && transit->to == notice->to &&
-            strcmp(transit->type, notice->type) == 0) {
-            return i;
+        if (search->has_ended[i] || transit->from != notice->from || transit->to != notice->to ||
+            strcmp(transit->type, notice->type) != 0) {
+            continue;
         }
+        if (transit->ends == now) {
+            found = i;
+            break;
+        }
+        found = found == MESSAGE_NONE && transit->ends < now ? i : found;
     }
-    return MESSAGE_NONE;
+    if (found != MESSAGE_NONE) {
+        search->has_ended[found] = true;
+    }
+    return found;
 }
 
 static void on_delivered(void *context, const struct message_notice *notice) {
     struct search *search = context;
-    uint32_t message = find_open(search, notice);
+    uint32_t message = take_open(search, notice);
     if (message != MESSAGE_NONE) {
         search->arrivals = memory_grow(search->arrivals, search->arrival_count, sizeof *search->arrivals);
         search->arrivals[search->arrival_count++] = (struct arrival){steps_last(search->steps), message};
@@ -82,7 +96,7 @@ static void on_delivered(void *context, const struct message_notice *notice) {
 
 static void on_lost(void *context, const struct message_notice *notice) {
     struct search *search = context;
-    uint32_t message = notice->arrives == SIM_NEVER ? MESSAGE_NONE : find_open(search, notice);
+    uint32_t message = notice->arrives == SIM_NEVER ? MESSAGE_NONE : take_open(search, notice);
     if (message != MESSAGE_NONE) {
         search->messages[message].transit.fate = FATE_LOST_AT_ARRIVAL;
     }
@@ -165,6 +179,7 @@ struct message_causes *message_causes_new(const struct scenario *scenario, const
             (struct message_causes){.messages = search.messages, .count = search.count, .from = from, .until = until};
     }
     free(search.senders);
+    free(search.has_ended);
     free(search.arrivals);
     steps_free(search.steps);
     run_free(search.run);

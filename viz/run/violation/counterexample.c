@@ -384,8 +384,10 @@ void counterexample_find_message(struct counterexample *it, const struct facts *
     const bool blames_sender = it->culprit != it->node && it->culprit != NODE_NONE;
     for (const struct message_transit *transit = slice->transits; transit < slice->transits + slice->transit_count;
          transit++) {
-        const bool is_from_culprit = !blames_sender || transit->from == it->culprit;
-        if (transit->to == it->node && transit->ends == it->at && transit->fate == FATE_ARRIVES && is_from_culprit) {
+        /* The culprit's last message may have waited for a core. */
+        const bool has_caused =
+            blames_sender ? transit->from == it->culprit && transit->ends <= it->at : transit->ends == it->at;
+        if (transit->to == it->node && transit->fate == FATE_ARRIVES && has_caused) {
             it->has_message = true;
             it->message = *transit;
         }
