@@ -5,6 +5,8 @@
  * absence do not get their timelines back. */
 #include "models/feed/feed.h"
 
+#include "sim/spacelike/fields.h"
+
 #include <assert.h>
 
 #define SETS (1u << OP_PUT | 1u << OP_ELEMENTS)
@@ -144,6 +146,12 @@ static void inspect(const void *state, struct inspector *to) {
     to->number(to, "celebrities", feed->pulled == UINT64_MAX ? -1 : (int64_t)feed->pulled);
 }
 
+static const struct model_layout layouts[] = {
+    {.kind = LAYOUT_FACTS,
+     .fields = FACT_WORDS("requests in progress", "posts being pushed", "batches in flight", "celebrities")},
+    {0},
+};
+
 /* ---- Description ---- */
 
 static const struct message_type messages[] = {{NULL, NULL}};
@@ -259,6 +267,7 @@ const struct model feed_model = {
     .reply = on_reply,
     .timer = on_timer,
     .inspect = inspect,
+    .layouts = layouts,
     .uses = uses,
     .traits = traits,
 };

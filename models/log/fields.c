@@ -208,5 +208,9 @@ const struct model_layout lg_layouts[] = {
     {LAYOUT_MESSAGE, LG_END_REPLY, transaction_reply_fields, NULL},
     {LAYOUT_MESSAGE, LG_MARK, mark_fields, NULL},
     {LAYOUT_MESSAGE, LG_MARK_REPLY, mark_fields, NULL},
+    {.kind = LAYOUT_FACTS,
+     .fields = FACT_WORDS("follower", "prospect", "candidate", "leader", "controller role", "halted", "controller term",
+                          "partitions led", "partitions followed", "in-sync replicas of those led", "records",
+                          "uncommitted records", "groups", "messages to send", "consumers", "partitions of consumers")},
     {0},
 };

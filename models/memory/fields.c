@@ -58,5 +58,8 @@ const struct model_layout memory_layouts[] = {
     {LAYOUT_MESSAGE, MEMORY_VOTE, vote_fields, NULL},
     {LAYOUT_MESSAGE, MEMORY_VOTE_REPLY, vote_fields, NULL},
     {LAYOUT_LOG, 0, memory_record_fields, NULL},
+    {.kind = LAYOUT_FACTS,
+     .fields = FACT_WORDS("shards served", "keys", "expired keys", "evicted keys", "changes in the log", "epoch",
+                          "reaches a majority", "changes", "pending operations")},
     {0},
 };

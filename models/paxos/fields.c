@@ -146,5 +146,10 @@ const struct model_layout px_layouts[] = {
     {LAYOUT_LOG, 0, px_record_fields, NULL},
     {LAYOUT_RECORD, PX_RECORD_PROMISE, promised_fields, NULL},
     {LAYOUT_RECORD, PX_RECORD_SNAPSHOT, snapshot_fields, NULL},
+    {.kind = LAYOUT_FACTS,
+     .fields = FACT_WORDS("follower", "candidate", "leader", "halted", "role", "duty", "witness", "promised ballot",
+                          "handing over to", "last slot", "decided", "applied", "first slot", "snapshot", "ballot",
+                          "proposed operations", "waiting operations", "lease", "held", "expired", "read leases",
+                          "waiting reads", "decided keys")},
     {0},
 };

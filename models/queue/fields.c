@@ -72,5 +72,9 @@ const struct model_layout mq_layouts[] = {
     {LAYOUT_MESSAGE, MQ_LETTER, letter_fields, NULL},
     {LAYOUT_LOG, 0, mq_record_fields, NULL},
     {LAYOUT_RECORD, MQ_RECORD_SNAPSHOT, image_fields, NULL},
+    {.kind = LAYOUT_FACTS,
+     .fields = FACT_WORDS("follower", "candidate", "leader", "halted", "role", "term", "last index", "committed",
+                          "applied", "first index", "snapshot", "queues", "messages", "messages under way",
+                          "waiting consumers", "waiting senders")},
     {0},
 };

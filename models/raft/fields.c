@@ -136,5 +136,11 @@ const struct model_layout rf_layouts[] = {
     {LAYOUT_RECORD, RF_RECORD_HARD_STATE, ballot_fields, NULL},
     {LAYOUT_RECORD, RF_RECORD_SNAPSHOT, position_fields, NULL},
     {LAYOUT_RECORD, RF_RECORD_POSITION, position_fields, NULL},
+    {.kind = LAYOUT_FACTS,
+     .fields = FACT_WORDS("follower", "pre-candidate", "candidate", "leader", "halted", "role", "duty", "witness",
+                          "incarnation", "term", "voted for", "last index", "last term", "commit index",
+                          "applied index", "first index", "snapshot index", "voters", "outgoing voters", "learners",
+                          "held requests", "handing over to", "durable index", "round", "confirmed round",
+                          "pending operations", "waiting reads", "watches", "lease", "held", "expired", "read leases")},
     {0},
 };

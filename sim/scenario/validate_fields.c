@@ -113,8 +113,11 @@ static const char *problem_of_layout(const struct model *model, const struct mod
     while (model->records != NULL && model->records[records] != NULL) {
         records++;
     }
-    if (layout->kind > LAYOUT_STATE) {
+    if (layout->kind > LAYOUT_FACTS) {
         return "has an unknown kind";
+    }
+    if (layout->kind == LAYOUT_FACTS && (layout->fields->choices == NULL || layout->fields->choices[0] == NULL)) {
+        return "is for facts, but has no FACT_WORDS";
     }
     if (layout->kind == LAYOUT_MESSAGE && layout->number >= messages) {
         return "is for a message that the table `messages` lacks";

@@ -98,6 +98,16 @@ struct model_field {
                                    .count_bytes = sizeof FIELD_MEMBER(type, count), __VA_ARGS__                        \
     }
 
+/* A table with all names and texts that `inspect` gives, and the words of each node_note. With it, a script that
+ * misspells one of them is refused. Use it outside functions: FACT_WORDS("role", "follower", "leader", "term") */
+#define FACT_WORDS(...)                                                                                                \
+    ((const struct model_field[]){{.name = "facts",                                                                    \
+                                   .struct_bytes = 1,                                                                  \
+                                   .bytes = 1,                                                                         \
+                                   .form = FORM_CHOICE,                                                                \
+                                   .choices = (const char *const[]){__VA_ARGS__, NULL}},                               \
+                                  {0}})
+
 enum layout_kind {
     LAYOUT_MESSAGE,  /* the message of type `number` */
     LAYOUT_MESSAGES, /* all messages that no earlier row describes */
@@ -106,7 +116,8 @@ enum layout_kind {
     LAYOUT_PAGES,
     /* The state of a node. It takes the place of the handlers `inspect` and `digest`, if the model lacks them. Unless
      * its fields and those of the messages cover all their bytes, `explore` merges no states. */
-    LAYOUT_STATE
+    LAYOUT_STATE,
+    LAYOUT_FACTS /* see FACT_WORDS */
 };
 
 /* Says which struct something is. The first row that fits counts. The table ends with NULL fields. */
