@@ -254,6 +254,7 @@ units = {
   'viz/canvas/test_canvas': [made_facts],
   'viz/run/test_message_causes': [viz, models],
   'viz/run/test_playback': [viz, models],
+  'viz/run/test_script_slice': [viz, models],
   'viz/run/test_stage': [viz, models],
   'viz/charts/test_architecture': [made_facts, models],
   'viz/charts/test_honest': [made_facts],

@@ -211,6 +211,7 @@ struct facts *facts_of_prepared(const struct run *run) {
     const struct scenario *scenario = run->scenario;
     facts->title = scenario->title;
     facts->has_services = scenario->design != NULL;
+    facts->is_script = scenario->script != NULL;
     facts->question = scenario->question;
     facts->seed = run->seed;
     facts->duration = scenario->duration;

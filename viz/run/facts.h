@@ -91,6 +91,7 @@ struct facts {
     sim_time begins; /* an excerpt's start within the run, from which its times count; otherwise 0 */
     enum verdict verdict;
     bool has_services; /* their reads and messages are not among the operations */
+    bool is_script;    /* it lasts as long as its steps */
     const char *const *regions;
     uint32_t region_count;
     const struct network_config *network; /* where the regions are; NULL: unknown */

@@ -104,13 +104,14 @@ static void narrow_to_past(struct trace_slice *slice) {
     free(is_member);
 }
 
-/* A node's last event may be well before the requested time. In that case the slice ends with that event. */
+/* A node's last event may be well before the requested time. In that case the slice ends with that event, unless it
+ * shows a script. */
 static void take_slice(struct scene *scene, const struct scene_wish *wish) {
     bool is_crowd = cluster_node_count(scene->run->cluster) > CROWD, is_free = wish->span == 0;
     sim_time back = is_crowd && is_free ? memory : wish->span;
     scene->slice = tracer_slice(scene->tracer, wish->at, back, SHOWN_TRANSITS);
     choose_event(scene, wish);
-    if (is_free && scene->slice->has_chosen && scene->slice->chosen_at < wish->at) {
+    if (is_free && scene->slice->has_chosen && scene->slice->chosen_at < wish->at && scene->run->player == NULL) {
         struct trace_slice *whole = scene->slice;
         scene->slice = tracer_slice(scene->tracer, whole->chosen_at, back, SHOWN_TRANSITS);
         scene->slice->has_chosen = true;
@@ -209,7 +210,7 @@ sim_time scene_usual_moment(const struct facts *facts) {
             return fault->from + (fault->until - fault->from) / 2;
         }
     }
-    return facts->duration / 2;
+    return facts->is_script ? facts->duration : facts->duration / 2;
 }
 
 struct scene_wish scene_usual_slice(const struct facts *facts, char *label, size_t size) {
@@ -223,6 +224,10 @@ struct scene_wish scene_usual_slice(const struct facts *facts, char *label, size
         wish.chosen = scene_culprit(facts, violation->at);
         wish.chosen_is_now = wish.chosen != NODE_NONE;
         scene_add_violation_context(&wish, facts, facts->violation);
+        return wish;
+    }
+    if (facts->is_script) {
+        wish.chosen_is_now = true; /* so the last event is chosen, at whichever node */
         return wish;
     }
     for (uint32_t i = 0; i < facts->leadership_count; i++) {

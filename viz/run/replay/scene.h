@@ -63,7 +63,7 @@ struct trace_slice *scene_reach_back(const struct tracer *tracer, const struct s
 
 /*
  * The default time to show: the first violation, or else the middle of the first fault that has a duration, or else the
- * middle of the run.
+ * middle of the run, or the end of a script.
  */
 sim_time scene_usual_moment(const struct facts *facts);
 

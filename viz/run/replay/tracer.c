@@ -128,6 +128,44 @@ static void on_paused(void *context, node_id node, bool begins) {
 
 /* ---- Following messages ---- */
 
+static bool waits_for_step(const struct tracer *tracer, const struct message_notice *notice) {
+    return tracer->run->player != NULL && notice->from < tracer->node_count && notice->to < tracer->node_count &&
+           notice->from != notice->to && notice->arrives != SIM_NEVER;
+}
+
+/* A script decides only now when the message ends. If it has ended before, that was a copy. */
+static void end_held(struct tracer *tracer, const struct message_notice *notice, enum fate fate) {
+    const sim_time now = world_now(tracer->run->world);
+    for (uint32_t i = 0; i < tracer_kept(tracer); i++) {
+        struct message_transit *transit = tracer_newest(tracer, i);
+        if (transit->packet != notice->packet || transit->to != notice->to) {
+            continue;
+        }
+        if (!transit->is_held && transit->ends < now) {
+            const struct message_transit copy = *transit;
+            transit = &tracer->transits[tracer->transit_total++ % tracer->most];
+            *transit = copy;
+        }
+        transit->ends = now > transit->ends ? now : transit->ends;
+        transit->fate = (uint8_t)fate;
+        transit->is_held = false;
+        return;
+    }
+}
+
+/* A message that still waits is shown about halfway. */
+static struct message_transit transit_at(const struct message_transit *transit, sim_time now) {
+    struct message_transit shown = *transit;
+    shown.ends += transit->is_held && now > transit->sent ? 2 * (now - transit->sent) : 0;
+    return shown;
+}
+
+static void on_delivered(void *context, const struct message_notice *notice) {
+    if (waits_for_step(context, notice)) {
+        end_held(context, notice, FATE_ARRIVES);
+    }
+}
+
 static void on_sent(void *context, const struct message_notice *notice) {
     struct tracer *tracer = context;
     sim_time now = world_now(tracer->run->world);
@@ -140,7 +178,9 @@ static void on_sent(void *context, const struct message_notice *notice) {
                                       .to = notice->to,
                                       .type = notice->type,
                                       .shown_type = message_type_shown(tracer->run->cluster, notice),
-                                      .bytes = notice->encoded_bytes};
+                                      .packet = notice->packet,
+                                      .bytes = notice->encoded_bytes,
+                                      .is_held = waits_for_step(tracer, notice)};
     if (tracer->keeps_words && tracer->word_count < tracer->most) {
         tracer->words = memory_grow(tracer->words, tracer->word_count, sizeof *tracer->words);
         transit.words = tracer->words[tracer->word_count++] = message_words_new(tracer->run, notice);
@@ -160,6 +200,11 @@ static void on_sent(void *context, const struct message_notice *notice) {
 static void on_lost(void *context, const struct message_notice *notice) {
     struct tracer *tracer = context;
     if (notice->arrives == SIM_NEVER || world_now(tracer->run->world) < tracer->from) {
+        return;
+    }
+    if (waits_for_step(tracer, notice)) {
+        end_held(tracer, notice,
+                 cluster_is_up(tracer->run->cluster, notice->to) ? FATE_LOST_ON_THE_WAY : FATE_LOST_AT_ARRIVAL);
         return;
     }
     for (uint32_t i = 0; i < tracer_kept(tracer); i++) {
@@ -182,13 +227,15 @@ struct tracer *tracer_new(struct run *run, sim_time from, uint32_t most) {
     tracer->transits = memory_new(most, sizeof *tracer->transits);
     tracer->marks = memory_new(MOST_MARKS, sizeof *tracer->marks);
     tracer->last_node = NODE_NONE;
-    cluster_observe(run->cluster, (struct cluster_observer){.context = tracer,
-                                                            .probe = on_probe,
-                                                            .crashed = on_crash,
-                                                            .booted = on_boot,
-                                                            .paused = on_paused,
-                                                            .sent = most > 0 ? on_sent : NULL,
-                                                            .lost = most > 0 ? on_lost : NULL});
+    cluster_observe(run->cluster,
+                    (struct cluster_observer){.context = tracer,
+                                              .probe = on_probe,
+                                              .crashed = on_crash,
+                                              .booted = on_boot,
+                                              .paused = on_paused,
+                                              .sent = most > 0 ? on_sent : NULL,
+                                              .delivered = most > 0 && run->player != NULL ? on_delivered : NULL,
+                                              .lost = most > 0 ? on_lost : NULL});
     return tracer;
 }
 
@@ -328,9 +375,9 @@ struct moment *tracer_moment(const struct tracer *tracer) {
     uint32_t count = tracer_kept(tracer);
     struct message_transit *transits = memory_new(count, sizeof *transits);
     for (uint32_t i = count; i-- > 0;) {
-        const struct message_transit *transit = tracer_newest(tracer, i);
-        if (transit->sent <= now && transit->ends > now) {
-            transits[moment->transit_count++] = *transit;
+        const struct message_transit transit = transit_at(tracer_newest(tracer, i), now);
+        if (transit.sent <= now && transit.ends > now) {
+            transits[moment->transit_count++] = transit;
         }
     }
     moment->transits = transits;
@@ -373,7 +420,8 @@ uint32_t tracer_activity(const struct tracer *tracer, uint64_t *ended) {
 /*
  * Chooses the start of a slice. It goes back far enough to include `most` messages between nodes, but no further than a
  * few message latencies, so that message lines are not flat. It always includes a handful of messages, and stops at a
- * much longer quiet period before them. Messages sent at the very end do not count.
+ * much longer quiet period before them. Messages sent at the very end do not count. A script is shown from its first
+ * message, or with its last `most`.
  */
 static sim_time start_of(const struct tracer *tracer, sim_time until, uint32_t most, bool with_clients) {
     enum { LEAST = 12, JOURNEYS = 14, FEW = 4, QUIET = 6 };
@@ -381,6 +429,11 @@ static sim_time start_of(const struct tracer *tracer, sim_time until, uint32_t m
     uint32_t seen = 0;
     double journeys = 0;
     sim_time start = until;
+    if (tracer->run->player != NULL && tracer_kept(tracer) > 0) {
+        start = tracer_newest(tracer, (tracer_kept(tracer) < most ? tracer_kept(tracer) : most) - 1)->sent;
+        start -= (until - start) / 10;
+        return start > 0 && start < until ? start : 0;
+    }
     for (uint32_t i = 0; i < tracer_kept(tracer) && seen < most; i++) {
         const struct message_transit *transit = tracer_newest(tracer, i);
         if (transit->sent >= until || transit->from >= endpoints || transit->to >= endpoints) {
@@ -443,9 +496,9 @@ struct trace_slice *tracer_slice(const struct tracer *tracer, sim_time until, si
     uint32_t count = tracer_kept(tracer);
     struct message_transit *transits = memory_new(count, sizeof *transits);
     for (uint32_t i = count; i-- > 0;) {
-        const struct message_transit *transit = tracer_newest(tracer, i);
-        if (transit->ends >= slice->from && transit->sent <= until) {
-            transits[slice->transit_count++] = *transit;
+        const struct message_transit transit = transit_at(tracer_newest(tracer, i), until);
+        if (transit.ends >= slice->from && transit.sent <= until) {
+            transits[slice->transit_count++] = transit;
         }
     }
     slice->transits = transits;

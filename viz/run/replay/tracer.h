@@ -17,10 +17,12 @@ struct message_transit { /* one copy of a message */
     sim_time ends; /* for a lost message, approximately when it would have arrived */
     node_id from, to;
     const char *type;
-    const char *shown_type; /* as message_type_shown has it; NULL: `type` */
-    const char *words;      /* with its fields; NULL: they were not kept */
+    const char *shown_type;      /* as message_type_shown has it; NULL: `type` */
+    const char *words;           /* with its fields; NULL: they were not kept */
+    const struct packet *packet; /* only to recognise it; it may be freed */
     uint32_t bytes;
     uint8_t fate; /* enum fate */
+    bool is_held; /* it waits for a step of a script, so `ends` is not known yet */
 };
 
 static inline const char *transit_type(const struct message_transit *transit) {
