@@ -1,5 +1,6 @@
 #include "sim/account/twin.h"
 
+#include "sim/base/interrupt.h"
 #include "sim/base/memory.h"
 #include "sim/base/range.h"
 #include "sim/base/room.h"
@@ -77,8 +78,15 @@ struct twin twin_continue(struct run *run, struct backlogs *backlogs, const stru
         run_until(run, backlogs_next(backlogs));
         backlogs_look(backlogs);
     }
-    run_until(run, run->scenario->duration);
+    if (!run->was_stopped) {
+        run_until(run, run->scenario->duration);
+    }
     run_finish_measures(run);
+    if (run->was_stopped && interrupt_is_asked()) {
+        requests_abandon(collector);
+        backlogs_free(backlogs);
+        return (struct twin){.backlogs = NULL};
+    }
     table_take_twin(table, run, collector);
     return (struct twin){backlogs, backlogs_find_growth(backlogs, false), copy_hits(hit_list_of(run))};
 }

@@ -27,7 +27,8 @@ bool twin_is_needed(const struct run *run); /* it has faults and clients, and ha
 /* Why a concluded run is not repeated; NULL: it can be. A large run is repeated only if its twin `can_matter`. */
 const char *twin_obstacle(const struct run *run, bool can_matter);
 
-/* These give the twin's requests to the table. The first runs the twin from the start. */
+/* These give the twin's requests to the table. After an interruption, there is no twin. The first runs the twin from
+ * the start. */
 struct twin twin_repeat(const struct run *run, const struct choice_setting *setting, struct table_measuring *table);
 /* The second makes a run the twin, before any fault has begun. It takes `backlogs`, which have watched the run. */
 struct twin twin_continue(struct run *run, struct backlogs *backlogs, const struct choice_setting *setting,

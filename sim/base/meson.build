@@ -4,6 +4,7 @@ sources = [
   'dist.c',
   'draw.c',
   'hash.c',
+  'interrupt.c',
   'maths.c',
   'memory.c',
   'name_table.c',

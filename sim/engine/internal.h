@@ -41,9 +41,11 @@ struct world {
     uint64_t mixed_salt; /* hash_mix(options.tie_salt) */
     struct arena state, inputs, streams[WORLD_STREAMS];
     uint32_t stream_count;
-    size_t stream_end;  /* end of the part of the range that is not yet assigned to streams, in bytes */
-    struct range range; /* holds all arenas; if it has no base, each arena has its own range */
-    bool is_running;    /* inside world_run */
+    size_t stream_end;        /* end of the part of the range that is not yet assigned to streams, in bytes */
+    struct range range;       /* holds all arenas; if it has no base, each arena has its own range */
+    bool is_running;          /* inside world_run */
+    struct queue_entry *held; /* by slot; `order` 0: its event is not held */
+    uint32_t held_capacity;
     struct world_outside outside;
 };
 

@@ -353,9 +353,17 @@ static void visit_entry(void *context, const struct queue_entry *entry) {
     }
 }
 
+void world_each_queued(const struct world *world, world_visitor visit, void *context) {
+    queue_each(&world->queue, visit_entry, &(struct pending){world, visit, context});
+}
+
 void world_each_pending(const struct world *world, world_visitor visit, void *context) {
-    struct pending pending = {world, visit, context};
-    queue_each(&world->queue, visit_entry, &pending);
+    world_each_queued(world, visit, context);
+    for (uint32_t slot = 0; slot < world->held_capacity; slot++) {
+        if (world->held[slot].order != 0) {
+            visit_entry(&(struct pending){world, visit, context}, &world->held[slot]);
+        }
+    }
 }
 
 /* Takes the event out of the slot. False if this entry causes no event. */
@@ -525,22 +533,45 @@ void world_pass_time(struct world *world, sim_time until) {
     world->now = until > world->now ? until : world->now;
 }
 
-void world_compact_queue(struct world *world) {
-    assert(world->options.only_heap);
-    const size_t bytes = world->slot_count * sizeof(struct queue_entry);
-    struct queue_entry *kept = arena_take(&world->state, bytes), entry;
-    uint32_t count = 0;
-    while (queue_pop(&world->queue, SIM_NEVER, &entry)) {
-        if (world->slots[queue_entry_slot(&entry)].kind == SLOT_DEAD) {
-            slot_release(world, queue_entry_slot(&entry));
-        } else {
-            kept[count++] = entry;
+bool world_hold_next(struct world *world, struct queue_entry *entry, struct event *event) {
+    assert(world->options.only_heap && world->options.eager_timers);
+    if (world->held_capacity < world->slot_capacity) {
+        const size_t before = world->held_capacity * sizeof *world->held,
+                     after = world->slot_capacity * sizeof *world->held;
+        world->held = arena_grow(&world->state, world->held, before, after);
+        memset(world->held + world->held_capacity, 0, after - before);
+        world->held_capacity = world->slot_capacity;
+    }
+    while (queue_pop(&world->queue, SIM_NEVER, entry)) {
+        world->held[queue_entry_slot(entry)] = *entry;
+        if (world_find_held(world, *entry, event)) {
+            return true;
         }
     }
-    for (uint32_t i = 0; i < count; i++) {
-        queue_push(&world->queue, kept[i].time, queue_entry_sequence(&kept[i]), queue_entry_slot(&kept[i]));
+    return false;
+}
+
+bool world_find_held(struct world *world, struct queue_entry entry, struct event *event) {
+    const uint32_t slot = queue_entry_slot(&entry);
+    if (world->held[slot].order != entry.order) {
+        return false;
     }
-    arena_free(&world->state, kept, bytes);
+    *event = world->slots[slot];
+    struct timer *timer = event->kind == SLOT_TIMER ? event->payload : NULL;
+    if (timer != NULL && timer_is_armed(timer)) {
+        timer_event(timer, event);
+    } else if (timer != NULL || event->kind == SLOT_DEAD) {
+        world->held[slot].order = 0;
+        return take_event(world, slot, event); /* it only frees the slot */
+    }
+    return true;
+}
+
+void world_release_held(struct world *world, struct queue_entry entry) {
+    const uint32_t slot = queue_entry_slot(&entry);
+    assert(world->held[slot].order == entry.order);
+    world->held[slot].order = 0;
+    queue_push(&world->queue, entry.time, queue_entry_sequence(&entry), slot);
 }
 
 void world_interrupt(struct world *world) {

@@ -9,6 +9,7 @@
 #define SIM_ENGINE_WORLD_H
 
 #include "sim/base/arena.h"
+#include "sim/engine/entry.h"
 #include "sim/engine/queue.h"
 #include "sim/spacelike.h"
 
@@ -59,7 +60,7 @@ struct world_options {
     uint64_t tie_salt;   /* 0: simultaneous events run in the order in which they were scheduled */
     size_t state_bytes;  /* address space for state and inputs, of which inputs get an eighth; 0: 16 GiB */
     size_t record_bytes; /* addresses reserved for all streams; 0: 64 GiB */
-    bool eager_timers;   /* queue every arming; tests use it as a reference for the lazy timers */
+    bool eager_timers;   /* queue every arming, for world_hold_next; tests use it as a reference */
     bool only_heap;      /* no ladder in the event queue; tests use it as a reference */
 };
 
@@ -102,8 +103,13 @@ bool world_is_watched(const struct world *world);
 bool world_execute(struct world *world, uint64_t place); /* `place`: the tie-break position from world_each_pending */
 bool world_drop(struct world *world, uint64_t place);
 void world_pass_time(struct world *world, sim_time until); /* without an event; those before `until` become overdue */
-/* Those functions leave empty entries in the queue, which slow them down. This removes them. It needs `only_heap`. */
-void world_compact_queue(struct world *world);
+
+/* Those functions search the whole queue. So a caller with many pending events holds them outside it, in an index of
+ * its own. That needs `only_heap` and `eager_timers`. The first function empties the queue, an event at a time. */
+bool world_hold_next(struct world *world, struct queue_entry *entry, struct event *event);
+/* False: the event is no longer held, or it was a timer that has been cancelled or armed again. */
+bool world_find_held(struct world *world, struct queue_entry entry, struct event *event);
+void world_release_held(struct world *world, struct queue_entry entry); /* back into the queue */
 
 /* The sequence that the next scheduled event or armed timer gets. A recorder uses it to find the cause of each event.
  * All events that one event causes have consecutive sequences, starting at the value that this function returned when
@@ -146,6 +152,7 @@ bool world_is_stopped(const struct world *world);
  * by `at` and then `order` to get the order in which they will happen, provided that no others are scheduled. */
 typedef void (*world_visitor)(void *context, sim_time at, uint64_t order, const struct event *event);
 void world_each_pending(const struct world *world, world_visitor visit, void *context);
+void world_each_queued(const struct world *world, world_visitor visit, void *context); /* without the held ones */
 
 /* Makes the current world_run return after the current event, without changing the time. world_run may be called
  * again. */

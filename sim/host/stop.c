@@ -1,5 +1,6 @@
 #include "sim/host/stop.h"
 
+#include "sim/base/interrupt.h"
 #include "sim/base/wall_clock.h"
 #include "sim/host/additions.h"
 
@@ -80,18 +81,25 @@ void stop_prepare(void) {
     handle_with(end_unless_repeated);
 }
 
+static double signal_age_s(void) {
+    if (came == 0) {
+        return -1;
+    }
+    return wall_seconds() - came_at;
+}
+
 void stop_watch(void) {
     if (watchers++ > 0) {
         return;
     }
     came = 0;
+    interrupt_set_source(signal_age_s);
     handle_with(keep);
 }
 
-void stop_watch_abruptly(const char *words) {
+void stop_abruptly(const char *words) {
     speaker = getpid();
     last_words = words;
-    stop_watch();
 }
 
 void stop_after(double seconds) {
@@ -108,6 +116,7 @@ int stop_signal(void) {
 
 void stop_in_worker(void) {
     ends_at = 0; /* its parent ends it */
+    interrupt_set_source(NULL);
     /* If its parent is ended at once, a worker has nobody to work for, and must remove its own folders. */
     struct sigaction orphaned = {.sa_handler = end_by};
     sigfillset(&orphaned.sa_mask);
@@ -129,11 +138,12 @@ int stop_end(void) {
         sigaction(signals[i], &before[i], NULL);
     }
     came = 0;
+    interrupt_set_source(NULL);
     return number;
 }
 
 bool stop_has_happened(void) {
-    return has_happened;
+    return has_happened || came != 0;
 }
 
 void stop_as(int number) {

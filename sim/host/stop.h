@@ -10,10 +10,11 @@ void stop_prepare(void);
 
 /* From now on, SIGTERM, SIGINT and SIGHUP do not end the process, unless one has come before; stop_signal reports them.
  * Workers started after this ignore them: a scheduler signals all processes of a task, but this process must end the
- * others. Calls may be nested; only the last stop_end takes effect. */
+ * others. Runs and checks in this process give up (sim/base/interrupt.h). Calls may be nested; only the last stop_end
+ * takes effect. */
 void stop_watch(void);
-/* The same for work that cannot look at stop_signal: until stop_end, a signal prints `words` and ends the process. */
-void stop_watch_abruptly(const char *words);
+/* For watched work that cannot give up: a signal prints `words` and ends the process. NULL, or stop_end, ends that. */
+void stop_abruptly(const char *words);
 int stop_signal(void); /* 0: no signal has arrived */
 void stop_in_worker(void);
 /* A time limit for the work that looks at stop_signal: after `seconds`, that returns STOP_BY_TIME. It is no
@@ -25,7 +26,7 @@ void stop_after(double seconds);
  * was received; 0: none. */
 int stop_end(void);
 
-/* Whether stop_end has returned a signal. Results that are written after that are partial. */
+/* Whether a signal has ever come while it was watched for. Results that are written after that are partial. */
 bool stop_has_happened(void);
 
 /* Ends the process in the way that this signal would have, after flushing its output; does nothing for 0. */

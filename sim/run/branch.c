@@ -1,5 +1,8 @@
 #include "sim/run/branch.h"
 
+#include "sim/base/interrupt.h"
+#include "sim/run/script/player.h"
+
 #include <string.h>
 
 static bool is_same_population(const struct scenario *a, const struct scenario *b) {
@@ -66,6 +69,9 @@ bool run_change(struct run *run, const struct scenario *scenario, struct text *e
     run->measures_config.workloads = scenario->workloads;
     run->measures_config.faults = scenario->faults;
     run->measures_config.fault_count = scenario->fault_count;
+    if (run->player != NULL) {
+        script_player_note_branch(run->player, scenario);
+    }
     run->scenario = scenario;
     cluster_change(run->cluster, cluster);
     load_change(run->load, load);
@@ -82,7 +88,7 @@ bool branches_run(struct run *run, const struct scenario *const *scenarios, uint
     }
     struct snapshot *start = run_save(run, NULL);
     bool is_good = true;
-    for (uint32_t i = 0; i < count && is_good; i++) {
+    for (uint32_t i = 0; i < count && is_good && !interrupt_is_asked(); i++) {
         if (i > 0) {
             run_restore(run, start);
         }

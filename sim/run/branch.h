@@ -22,7 +22,8 @@ bool run_change(struct run *run, const struct scenario *scenario, struct text *e
 typedef void (*branch_teller)(void *context, struct run *run, uint32_t branch);
 
 /* Runs all branches from the run's current moment. `scenarios` has one scenario per branch; NULL means unchanged.
- * Afterwards, the run is the last branch. False with a sentence in `error`, as for run_change. */
+ * An interruption leaves out the rest. Afterwards, the run is the last branch. False with a sentence in `error`, as for
+ * run_change. */
 bool branches_run(struct run *run, const struct scenario *const *scenarios, uint32_t count, branch_teller tell,
                   void *context, struct text *error);
 

@@ -112,7 +112,7 @@ struct run {
     enum verdict verdict;
     uint64_t trace_hash, events;
     sim_time ended;
-    bool was_stopped; /* stopped by the progress function */
+    bool was_stopped; /* by the progress function, or an interruption */
     bool was_saved;
     sim_time settled_for; /* how long it continued after `ended`, for the checks of its final state */
     bool is_warm;         /* the warm-up is over, and traffic is counted */

@@ -26,7 +26,14 @@ enum { SCENARIO_MOST_ENDPOINTS = 1 << 24 };
 
 /* ---- Expectations ---- */
 
-enum expectation_kind { EXPECT_CHECK, EXPECT_METRIC, EXPECT_FAULT, EXPECT_PACELC, EXPECT_SOMETIMES };
+enum expectation_kind {
+    EXPECT_CHECK,
+    EXPECT_METRIC,
+    EXPECT_FAULT,
+    EXPECT_PACELC,
+    EXPECT_SOMETIMES,
+    EXPECT_LINES /* of a script; it is the last one, and not in "expect" */
+};
 
 struct expectation {
     enum expectation_kind kind;

@@ -138,7 +138,7 @@ static void pursue(struct pursuit *pursuit, const uint32_t *indices, uint32_t co
     for (uint32_t i = 0; i < count; i++) {
         pursuit->paths.items[i].index = indices[i];
     }
-    if (count > 0) {
+    if (count > 0 && run->player == NULL) { /* a script's requests are no events, and wait for its next step */
         pursuit->work = trace_additions[0] != NULL ? trace_additions[0]->make_index(run) : NULL;
         pursuit->run = run_prepare(run->scenario, &options);
         pursuit->steps = steps_new(pursuit->run->cluster, on_event_ended, pursuit);

@@ -129,8 +129,14 @@ static void measure_table(const struct run *run, struct measured_table *table) {
         table->twin =
             run_prepare(run->scenario, &(struct run_options){.tie_salt = run->options.tie_salt, .skips_claims = true});
         struct twin rest = twin_continue(table->twin, backlogs_new(table->twin), &table->setting, measuring);
+        if (rest.backlogs != NULL) {
+            requests_end(requests_begin(table->twin, &table->setting), &table->of_twin);
+        } else {
+            run_free(table->twin);
+            crash_about(run->cluster);
+            table->twin = NULL;
+        }
         twin_free(&rest);
-        requests_end(requests_begin(table->twin, &table->setting), &table->of_twin);
     }
     table_end(measuring, run, &table->own);
 }

@@ -421,6 +421,36 @@ START_TEST(what_is_pending_is_what_will_happen) {
 }
 END_TEST
 
+START_TEST(held_events_stay_pending_until_they_are_cancelled_or_released) {
+    struct diary *diary = diary_new((struct world_options){.seed = 1, .only_heap = true, .eager_timers = true});
+    struct timer timers[2];
+    for (uint32_t i = 0; i < 2; i++) {
+        timer_init(&timers[i], EVENT_TICK, NODE_NONE, 0, 100 + i);
+        timer_arm(diary->world, &timers[i], 10 + i);
+    }
+    note_at(diary, 20, 1);
+    struct queue_entry held[4];
+    struct event event;
+    for (uint32_t i = 0; i < 3; i++) {
+        ck_assert(world_hold_next(diary->world, &held[i], &event));
+    }
+    ck_assert(!world_hold_next(diary->world, &held[3], &event));
+    timer_cancel(&timers[0]);
+    timer_arm(diary->world, &timers[1], 50);
+    ck_assert(!world_find_held(diary->world, held[0], &event));
+    ck_assert(!world_find_held(diary->world, held[1], &event));
+    struct ahead ahead = {.count = 0};
+    world_each_pending(diary->world, look, &ahead);
+    ck_assert_uint_eq(ahead.count, 2);
+    world_release_held(diary->world, held[2]);
+    ck_assert(!world_find_held(diary->world, held[2], &event));
+    ck_assert_uint_eq(world_run(diary->world, 100, UINT64_MAX), 2);
+    ck_assert_uint_eq(diary->words[0], 1);
+    ck_assert_uint_eq(diary->words[1], 101);
+    diary_free(diary);
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("world");
     TCase *tcase = tcase_create("world");
@@ -441,6 +471,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tcase, two_worlds_side_by_side_run_as_they_do_alone);
     tcase_add_test(tcase, every_integer_of_an_event_is_in_the_hash_and_its_pointer_is_not);
     tcase_add_test(tcase, what_is_pending_is_what_will_happen);
+    tcase_add_test(tcase, held_events_stay_pending_until_they_are_cancelled_or_released);
     suite_add_tcase(suite, tcase);
     return suite;
 }

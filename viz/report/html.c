@@ -40,6 +40,10 @@ struct report {
     bool has_picture; /* the page has its one picture, so further ones are folded away */
 };
 
+static bool may_replay(const struct report *report) {
+    return report->source == NULL || !report->source->skips_replays;
+}
+
 /* ---- Head ---- */
 
 /* The next violation in time after `after`, or the first if `after` is NULL. Ties follow the order of the checks. */
@@ -169,7 +173,7 @@ static void add_plots(const struct report *report) {
                     440.0 * report->facts->pacelc_count, "PACELC");
     }
     add_figures(report, "plots", "Latency and availability in the whole run", out);
-    if (report->run->scenario->design == NULL && next_violation(report->run, NULL) == NULL) {
+    if (report->run->scenario->design == NULL && next_violation(report->run, NULL) == NULL && may_replay(report)) {
         html_usual_nodes(report->run, report->facts, out);
     }
     text_add(out, "<div class=\"pair\">\n");
@@ -223,7 +227,7 @@ static void add_violation(const struct report *report, const struct run_check *c
     page_pre(report->out, detail.text, sizeof detail.text);
     add_witness(report, check);
     html_log_around(report->facts->log, has_moment ? check->result.at : report->facts->duration, report->out);
-    bool is_told = false;
+    bool is_told = !may_replay(report);
     FOR_ADDITIONS(it, html_additions, violation) {
         is_told = is_told || (*it)->violation(run, check, id != NULL, report->out);
     }
@@ -253,7 +257,8 @@ static void add_violations(const struct report *report) {
     const struct run *run = report->run;
     const struct run_check *first = run_explained_violation(run);
     uint32_t shown = 1;
-    if (run->scenario->design == NULL && (first == NULL || first->result.at >= report->facts->duration)) {
+    const bool has_no_moment = first == NULL || first->result.at >= report->facts->duration;
+    if (run->scenario->design == NULL && has_no_moment && may_replay(report)) {
         add_usual_slice(report);
     }
     if (first == NULL) {
@@ -469,9 +474,10 @@ static void add_first_screen(struct report *report) {
     const struct run_account *account = report->source->account;
     const struct course course = table_course(run);
     const struct sentence sentence = headline_of(run, account, &course, NULL);
-    struct counterexample *violation = counterexample_of(run, report->facts);
+    struct counterexample *violation = may_replay(report) ? counterexample_of(run, report->facts) : NULL;
     struct choice *choice = choice_of_run(run, account);
-    const bool has_services = run->scenario->design != NULL, has_cause = has_services && sentence.tone == TONE_BAD;
+    const bool has_services = run->scenario->design != NULL && may_replay(report);
+    const bool has_cause = has_services && sentence.tone == TONE_BAD;
     const bool leads_with_findings = violation == NULL && (run->verdict != VERDICT_HOLDS || has_cause);
     bool has_story = false;
     if (violation != NULL) {

@@ -13,6 +13,7 @@ struct html_source {
     const struct run_account *account;
     const struct fullness *fullness; /* NULL: not measured */
     struct page_origin origin;
+    bool skips_replays; /* leaves out the pictures for which the run is repeated */
 };
 
 void html_report(const struct html_source *source, struct text *out);

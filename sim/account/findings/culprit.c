@@ -2,6 +2,7 @@
 
 #include "sim/account/findings/curable.h"
 #include "sim/account/findings/limit_words.h"
+#include "sim/base/interrupt.h"
 #include "sim/base/memory.h"
 #include "sim/base/range.h"
 #include "sim/base/room.h"
@@ -310,7 +311,8 @@ static bool try_value(struct inquest *inquest, const struct suspect *suspect, in
 }
 
 static bool may_go_on(const struct inquest *inquest) {
-    return inquest->events_left >= inquest->inquiry->run->events && range_can_spare(room_for_run());
+    return inquest->events_left >= inquest->inquiry->run->events && range_can_spare(room_for_run()) &&
+           !interrupt_is_asked();
 }
 
 /* The suspects of one kind take turns, so that the one that needs the smallest change is named. */

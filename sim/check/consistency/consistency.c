@@ -1,6 +1,7 @@
 #include "sim/check/consistency/consistency.h"
 
 #include "sim/base/compare.h"
+#include "sim/base/interrupt.h"
 #include "sim/check/consistency/client_order.h"
 #include "sim/check/linear/linear.h"
 
@@ -22,13 +23,16 @@ void consistency_give_up(struct consistency *check) {
         snprintf(check->result->detail, sizeof check->result->detail,
                  "The budget of %" PRIu64 " steps and %zu bytes ran out before a verdict.", check->options.max_steps,
                  check->options.max_bytes);
+        if (interrupt_is_overdue()) {
+            snprintf(check->result->detail, sizeof check->result->detail, "The check was interrupted.");
+        }
     }
 }
 
 bool consistency_pay(struct consistency *check, const struct causal_order *order, uint64_t before) {
     uint64_t done = order->steps - before;
     check->steps_left -= done < check->steps_left ? done : check->steps_left;
-    return check->steps_left > 0;
+    return check->steps_left > 0 && !interrupt_is_overdue();
 }
 
 bool consistency_finds_phantom(struct consistency *check, const struct causal_order *order) {

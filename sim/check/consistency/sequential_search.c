@@ -7,6 +7,7 @@
 #include "sim/check/consistency/consistency.h"
 
 #include "sim/base/hash.h"
+#include "sim/base/interrupt.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -239,8 +240,8 @@ static uint32_t retreat(struct sequential *search) {
 static enum sequential_answer run_search(struct sequential *search, uint64_t *steps, size_t max_bytes) {
     uint32_t after = UINT32_MAX;
     place_keepers(search, steps);
-    while (search->sure_left > 0) {
-        if (*steps == 0) {
+    for (uint64_t turn = 1; search->sure_left > 0; turn++) {
+        if (*steps == 0 || interrupt_ends_search(turn)) {
             return SEQUENTIAL_FULL;
         }
         uint32_t move = next_move(search, after, steps);

@@ -1,6 +1,7 @@
 /* Splits the history by key, runs the keys' searches round-robin within the budget, and reports the result. */
 #include "sim/check/linear/linear.h"
 
+#include "sim/base/interrupt.h"
 #include "sim/base/sort.h"
 #include "sim/check/linear/linear_explain.h"
 #include "sim/check/linear/linear_search.h"
@@ -105,7 +106,7 @@ static struct key *take_turns(struct linear_check *check) {
             if (key->is_decided || key->is_given_up) {
                 continue;
             }
-            if (check->steps_left == 0) {
+            if (check->steps_left == 0 || interrupt_is_overdue()) {
                 return NULL;
             }
             enum linear_answer answer = advance(check, key, slice);
@@ -136,6 +137,10 @@ static void say_undecided(const struct linear_check *check, const struct linear_
         return;
     }
     result->verdict = VERDICT_INCONCLUSIVE;
+    if (interrupt_is_overdue()) {
+        snprintf(result->detail, sizeof result->detail, "The check was interrupted.");
+        return;
+    }
     snprintf(result->detail, sizeof result->detail,
              "%" PRIu32 " of %" PRIu32 " keys have no verdict after %" PRIu64 " steps and %" PRIu64
              " bytes; the first is key %" PRIu64 ", with %" PRIu32 " operations.",

@@ -1,6 +1,8 @@
 /* Depth-first search with undo. A frame is a configuration that was reached; its moves lead to others. */
 #include "sim/check/linear/linear_search.h"
 
+#include "sim/base/interrupt.h"
+
 #include <stdlib.h>
 
 /* ---- Placing and undoing --------------------------------------------------------------------------------- */
@@ -176,6 +178,7 @@ static void pop_frame(struct linear_search *search) {
 }
 
 enum linear_answer linear_search_advance(struct linear_search *search, uint64_t max_steps, size_t max_bytes) {
+    uint64_t turns = 0;
     search->limit = search->steps + max_steps;
     while (search->passed < search->plan.step_count) {
         if (search->depth == 0) {
@@ -183,6 +186,9 @@ enum linear_answer linear_search_advance(struct linear_search *search, uint64_t 
         }
         if (search->steps >= search->limit) {
             return LINEAR_RUNNING;
+        }
+        if (interrupt_ends_search(++turns)) {
+            return LINEAR_FULL;
         }
         search->steps++;
         struct linear_frame *frame = &search->frames[search->depth - 1];

@@ -1,6 +1,7 @@
 /* Finds the operations in conflict: a set from which no operation can be left out. Uses delta debugging by halves
  * (Zeller and Hildebrandt, 2002). It looks at the last completions first, since the conflict is nearly always there. */
 #include "sim/base/compare.h"
+#include "sim/base/interrupt.h"
 #include "sim/check/linear/linear_explain.h"
 #include "sim/check/linear/linear_search.h"
 
@@ -45,7 +46,7 @@ static bool still_fails(struct shrink *shrink) {
 
 /* Relaxes the candidates from `first` up to `end` if the remaining operations still fail. */
 static bool try_relaxing(struct shrink *shrink, uint32_t first, uint32_t end) {
-    if (shrink->steps_left == 0) {
+    if (shrink->steps_left == 0 || interrupt_is_overdue()) {
         return false;
     }
     for (uint32_t i = first; i < end; i++) {

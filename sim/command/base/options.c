@@ -175,6 +175,18 @@ static bool refuse_scripts(const struct invocation *line) {
     return true;
 }
 
+bool options_suit_scenario(const struct invocation *line, const struct scenario *scenario) {
+    for (size_t i = 0; i < line->option_count && scenario->script != NULL; i++) {
+        const struct option_state *option = &line->options[i];
+        if (option->typed != NULL && option->row->not_for_scripts != NULL) {
+            usage_error(line->command, "%s is not for a script of steps: %s", option->typed,
+                        option->row->not_for_scripts);
+            return false;
+        }
+    }
+    return true;
+}
+
 static void tell_unknown(const struct invocation *line, const char *word, size_t length) {
     const char **names = memory_new(2 * line->option_count, sizeof *names);
     char *name = memory_part(word, length);

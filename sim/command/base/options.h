@@ -54,9 +54,10 @@ struct option_row {
      * Conditions, separated by spaces: "--report" (the option is given), "--model=kv" (with this value), "save" (the
      * first operand is this word), or "NAME" (in capitals: there is an operand).
      */
-    const char *needs;    /* at least one of them must be met */
-    const char *excludes; /* none of them may be met; one of two rows is enough to say so */
-    const char *allows;   /* if not NULL, the only other options that may be given */
+    const char *needs;           /* at least one of them must be met */
+    const char *excludes;        /* none of them may be met; one of two rows is enough to say so */
+    const char *allows;          /* if not NULL, the only other options that may be given */
+    const char *not_for_scripts; /* why a script of steps refuses the option; NULL: it works there too */
     bool repeats, is_required;
 };
 
@@ -150,6 +151,8 @@ struct option_state {
  */
 bool options_read(const struct command *command, char *const *words, int count, struct invocation *line);
 void options_free(struct invocation *line);
+/* Call it when the scenario is read, because a saved run or a link can have steps too. Prints a message if not. */
+bool options_suit_scenario(const struct invocation *line, const struct scenario *scenario);
 
 /*
  * The values. `name` must be the name of a row of that type. An option that was not given has its default, or else

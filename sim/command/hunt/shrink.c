@@ -206,6 +206,9 @@ static enum exit_status shrink(const struct scenario *scenario, const struct inv
 }
 
 static enum exit_status run_shrink(const struct invocation *line) {
+    if (shrink_to_steps_is_asked(line)) { /* reading may run the scenario */
+        stop_after((double)option_duration(line, "--for") / 1e9);
+    }
     struct scenario *scenario = failing_expect_claim(failing_read_as_written(line));
     enum exit_status status = EXIT_INPUT;
     if (scenario != NULL && shrink_to_steps_is_asked(line)) {

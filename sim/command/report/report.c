@@ -371,7 +371,7 @@ static void report_metrics(const struct run *run, const struct report_style *sty
 }
 
 /* Prints the metrics requested with --metric. */
-static void report_wanted(const struct run *run, const struct report_style *style, FILE *to) {
+void report_wanted(const struct run *run, const struct report_style *style, FILE *to) {
     const struct window *all = measures_find_window(run->measures, "all");
     for (uint32_t i = 0; style->metrics != NULL && style->metrics[i] != NULL; i++) {
         char text[NUMBER_BYTES];

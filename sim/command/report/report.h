@@ -31,6 +31,7 @@ void report_run(struct run *run, const struct report_style *style, FILE *to);
 void report_end(const struct run *run, const struct findings *findings, const char *replay, FILE *to);
 
 /* What does not hold, with its counterexample, and then what holds. */
+void report_wanted(const struct run *run, const struct report_style *style, FILE *to); /* the metrics of --metric */
 void report_checks(const struct run *run, const struct report_style *style, FILE *to);
 
 /*

@@ -4,9 +4,11 @@
 #include "sim/base/units.h"
 #include "sim/command/base/additions.h"
 #include "sim/command/base/one_scenario.h"
+#include "sim/command/base/stopped.h"
 #include "sim/command/base/terminal/progress.h"
 #include "sim/command/report/branch_show.h"
 #include "sim/command/report/state.h"
+#include "sim/host/stop.h"
 #include "sim/run/branch.h"
 #include "sim/run/crash.h"
 #include "sim/run/summary/summary.h"
@@ -86,6 +88,7 @@ static bool is_in_run(const struct branching *branching, const struct scenario *
 struct telling {
     const struct branching *branching;
     struct future *futures;
+    uint32_t finished; /* branches, before an interruption */
 };
 
 static void replay_of(const struct branching *branching, const struct scenario *scenario, uint32_t branch,
@@ -98,8 +101,12 @@ static void replay_of(const struct branching *branching, const struct scenario *
 }
 
 static void collect_branch(void *context, struct run *run, uint32_t branch) {
-    const struct telling *telling = context;
+    struct telling *telling = context;
     struct text replay = {0};
+    if (stop_signal() != 0) {
+        return;
+    }
+    telling->finished = branch + 1;
     replay_of(telling->branching, run->scenario, branch, &replay);
     unchanged_confirm_effects(run);
     future_take(&telling->futures[branch], run, telling->branching->json ? replay.bytes : NULL);
@@ -111,7 +118,7 @@ static enum exit_status run_branches(const struct branching *branching, struct r
     uint32_t count = branching->branch_count + 1;
     struct text error = {0}, state = {0};
     struct future *futures = memory_new(count, sizeof *futures);
-    struct telling telling = {branching, futures};
+    struct telling telling = {branching, futures, 0};
     enum exit_status status = EXIT_INPUT;
     sim_time at = world_now(run->world);
     for (uint32_t i = 0; i < count; i++) {
@@ -119,17 +126,21 @@ static enum exit_status run_branches(const struct branching *branching, struct r
         futures[i].changes = i == 0 ? NULL : branching->branches[i - 1];
     }
     state_json(run, &(struct json_writer){.out = &state, .is_part = true});
+    stop_watch();
     if (branches_run(run, scenarios, count, collect_branch, &telling, &error)) {
         progress_clear();
         status = EXIT_HELD;
-        for (uint32_t i = 0; i < count; i++) {
+        for (uint32_t i = 0; i < telling.finished; i++) {
             status = exit_worse(status, exit_of_verdict(futures[i].verdict));
         }
-        if (branching->json) {
-            futures_json(futures, count, state.bytes, stdout);
-        } else {
+        if (telling.finished > 0 && branching->json) {
+            futures_json(futures, telling.finished, state.bytes, stdout);
+        } else if (telling.finished > 0) {
             struct report_style style = {.colour = wants_colour(stdout)};
-            futures_show(run->scenario, futures, count, &style, stdout);
+            futures_show(run->scenario, futures, telling.finished, &style, stdout);
+        }
+        if (telling.finished < count) {
+            stopped_tell("stopped after %u of %u branches, including the unchanged one", telling.finished, count);
         }
     } else {
         progress_clear();
@@ -141,6 +152,7 @@ static enum exit_status run_branches(const struct branching *branching, struct r
     free(futures);
     text_free(&error);
     text_free(&state);
+    stop_unwatch();
     return status;
 }
 
@@ -181,6 +193,19 @@ static enum exit_status run_at(const struct branching *branching, const struct s
     return status;
 }
 
+/* A script ends with its steps, whose times depend on the changes. A branch takes no longer than the unchanged steps
+ * and the changed ones together. */
+static void share_duration(struct scenario *base, struct scenario **branches, uint32_t count) {
+    sim_time longest = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        longest = branches[i]->duration > longest ? branches[i]->duration : longest;
+    }
+    base->duration += longest;
+    for (uint32_t i = 0; i < count; i++) {
+        branches[i]->duration = base->duration;
+    }
+}
+
 enum exit_status branch_run(const struct branching *branching) {
     struct scenario *scenarios[MOST_BRANCHES + 1] = {NULL}; /* the first stays NULL: it is the branch without changes */
     enum exit_status status = EXIT_INPUT;
@@ -190,7 +215,7 @@ enum exit_status branch_run(const struct branching *branching) {
                            MOST_BRANCHES);
     }
     struct scenario *base = single_read_only_one(branching->path, &branching->reading);
-    bool is_good = base != NULL && is_in_run(branching, base);
+    bool is_good = base != NULL && options_suit_scenario(branching->line, base) && is_in_run(branching, base);
     if (is_good && branching->out != NULL && (branching->branch_count > 0 || !scenario_has_programs(base))) {
         usage_error(branching->command, "--at takes --out only for a scenario with programs, and without --branch");
         is_good = false;
@@ -198,6 +223,9 @@ enum exit_status branch_run(const struct branching *branching) {
     for (uint32_t i = 0; i < branching->branch_count && is_good; i++) {
         scenarios[i + 1] = read_branch(branching, branching->branches[i], at);
         is_good = scenarios[i + 1] != NULL;
+    }
+    if (is_good && base->script != NULL) {
+        share_duration(base, scenarios + 1, branching->branch_count);
     }
     if (is_good) {
         status = run_at(branching, (const struct scenario *const *)scenarios, base, at);

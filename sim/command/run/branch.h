@@ -6,6 +6,7 @@
 #include "sim/run/run.h"
 
 struct branching {
+    const struct invocation *line;
     const char *command, *path;
     struct scenario_options reading;
     struct run_options options;

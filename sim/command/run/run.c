@@ -22,6 +22,7 @@
 #include "sim/run/summary/summary.h"
 #include "sim/run/summary/summary_pages.h"
 #include "sim/run/transcript/transcript.h"
+#include "sim/run/verdict/unchanged.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/designs.h"
 #include "viz/report/html.h"
@@ -148,8 +149,14 @@ static enum exit_status write_page(struct run *run, const struct arguments *argu
     struct html_source source = {.run = run,
                                  .account = &results->account,
                                  .fullness = &results->fullness,
-                                 .origin = page_origin_of(results->replay.bytes, wall_s)};
+                                 .origin = page_origin_of(results->replay.bytes, wall_s),
+                                 .skips_replays = stop_signal() != 0};
+    const struct phrase last_words =
+        phrase_of("stopped while the page was drawn; the verdict: %s\n", verdict_name(run->verdict));
+    fflush(stdout);
+    stop_abruptly(last_words.text);
     html_report(&source, &page);
+    stop_abruptly(NULL);
     if (arguments->player) {
         struct playable playable = {0};
         playable_add_run(&playable, run->scenario->path, run->scenario, run->options.tie_salt);
@@ -189,17 +196,13 @@ static enum exit_status show(struct run *run, const struct run_results *results,
     if (arguments->out != NULL) {
         status = exit_worse(status, write_results(run, &results->account, arguments, &summary));
     }
-    const bool tells_script = run->player != NULL && !arguments->json && has_report && arguments->transcript == NULL;
-    if (run->player != NULL) {
-        const struct report_style style = {.colour = wants_colour(stdout),
-                                           .replay = replay,
-                                           .account = &results->account,
-                                           .is_whole = arguments->verbose};
-        run_script_report(run, &style, tells_script ? stdout : NULL);
+    const bool prints_report = !arguments->json && has_report && (arguments->transcript == NULL || arguments->verbose);
+    if (run->player != NULL && !prints_report) {
+        run_script_tell_problems(run);
     }
     if (arguments->json) {
         fwrite(summary.bytes, 1, summary.length, stdout);
-    } else if (has_report && !tells_script && (arguments->transcript == NULL || arguments->verbose)) {
+    } else if (prints_report) {
         struct report_style style = {.colour = wants_colour(stdout),
                                      .wall_s = wall_s,
                                      .replay = replay,
@@ -211,7 +214,11 @@ static enum exit_status show(struct run *run, const struct run_results *results,
                                      .metrics = run->options.metrics,
                                      .print_added = added_outputs_report,
                                      .added = &arguments->added};
-        report_run(run, &style, stdout);
+        if (run->player != NULL) {
+            run_script_report(run, &style, stdout);
+        } else {
+            report_run(run, &style, stdout);
+        }
         if (deterministic == 1) {
             printf("deterministic: a second run executed the same events\n");
         }
@@ -312,6 +319,16 @@ static _Noreturn void end_by_assertion(struct run *run, const struct arguments *
     crash_end_by_assertion(run->cluster);
 }
 
+/* Some checks take further runs. If those are interrupted, a violation may pass as excused. */
+static void conclude(struct run *run) {
+    run_conclude(run);
+    for (uint32_t i = 0; i < run->unchecked_count && stop_signal() != 0 && !run->was_stopped; i++) {
+        if (run->unchecked[i].is_excused && run->verdict == VERDICT_HOLDS) {
+            run->verdict = VERDICT_INCONCLUSIVE;
+        }
+    }
+}
+
 static enum exit_status run_scenario(const struct scenario *scenario, struct arguments *arguments,
                                      const struct run_options *options) {
     int deterministic = -1;
@@ -339,20 +356,19 @@ static enum exit_status run_scenario(const struct scenario *scenario, struct arg
     first.watch = arguments->transcript != NULL ? transcript_watch : NULL;
     first.watch_context = arguments->transcript;
     additions_act((struct command_moment){.kind = MOMENT_RUN_BEGINS});
-    stop_watch_abruptly("stopped while the nodes were starting; nothing was simulated\n");
-    struct run *run = account_prepare(scenario, &first, NULL, &results->account, &accountant);
-    stop_unwatch();
     stop_watch();
+    stop_abruptly("stopped while the nodes were starting; nothing was simulated\n");
+    struct run *run = account_prepare(scenario, &first, NULL, &results->account, &accountant);
+    stop_abruptly(NULL);
     added_outputs_watch(&arguments->added, run);
     if (!run->was_stopped) {
         run_until(run, scenario->duration);
     }
     run_finish_tests(run);
-    int stopped = stop_end();
     status = exit_worse(status, additions_act((struct command_moment){.kind = MOMENT_RUN_ENDS}));
     progress_clear();
     end_transcript(arguments);
-    run_conclude(run);
+    conclude(run);
     progress_clear();
     if (cluster_failed_assertion(run->cluster) != NULL) {
         end_by_assertion(run, arguments);
@@ -361,14 +377,17 @@ static enum exit_status run_scenario(const struct scenario *scenario, struct arg
     double wall_s = wall_seconds() - start;
     account_finish(accountant, &results->fullness);
     struct scenario *without = NULL;
-    if (stopped == 0 && run->player == NULL) {
+    if (stop_signal() == 0 && run->player == NULL) {
         results->unchanged = run_unchanged(run, arguments, *options, wall_s, &without, &results->unchanged_account);
     }
+    if (stop_signal() != 0) {
+        run_free(results->unchanged);
+        results->unchanged = NULL;
+        unchanged_doubt_effects(run);
+    }
+    crash_about(run->cluster);
     run_confirm_gone_effects(run, results->unchanged);
     account_renew_verdict(run, &results->account);
-    if (run->player != NULL) {
-        run_script_judge(run);
-    }
     summary_replay(scenario, arguments->sets, arguments->set_count, &run->options, &results->replay);
     const struct outside_end given_up = outside_given_up(run->cluster);
     if (given_up.obstacle == OBSTACLE_SETUP) {
@@ -385,12 +404,14 @@ static enum exit_status run_scenario(const struct scenario *scenario, struct arg
     }
     if (run->was_stopped && !outside_has_given_up(run->cluster)) {
         tell_stop(run, arguments);
+    } else if (!run->was_stopped && stop_signal() != 0) {
+        stopped_tell("stopped after the run; the report lacks what needs further runs");
     }
     fullness_free(&results->fullness);
     text_free(&results->replay);
     free(results);
     run_free(run);
-    stop_as(stopped);
+    stop_unwatch();
     return status;
 }
 
@@ -429,7 +450,8 @@ static enum exit_status run_run(const struct invocation *line) {
                                         .tie_salt = option_number(line, "--tie-salt"),
                                         .linear_steps = option_number(line, "--checker-steps")};
     if (option_given(line, "--at")) {
-        const struct branching branching = {.command = line->command,
+        const struct branching branching = {.line = line,
+                                            .command = line->command,
                                             .path = line->operands[0],
                                             .reading = reading,
                                             .options = options,
@@ -443,7 +465,8 @@ static enum exit_status run_run(const struct invocation *line) {
     }
     struct scenario *scenario =
         added_outputs_open(line, &arguments.added) ? single_read_only_one(line->operands[0], &reading) : NULL;
-    const bool is_ready = scenario != NULL && begin_transcript(line, scenario, &arguments);
+    const bool is_ready =
+        scenario != NULL && options_suit_scenario(line, scenario) && begin_transcript(line, scenario, &arguments);
     enum exit_status status = is_ready ? run_scenario(scenario, &arguments, &options) : EXIT_INPUT;
     transcript_free(arguments.transcript);
     added_outputs_close(&arguments.added);
@@ -501,6 +524,7 @@ static const struct option_row rows[] = {
     {.name = "--tie-salt",
      .type = OPTION_NUMBER,
      .value = "N",
+     .not_for_scripts = "its steps decide the order of all events",
      .help = "execute events at the same instant in another order"},
     {.name = "--checker-steps",
      .type = OPTION_NUMBER,

@@ -4,10 +4,9 @@
 
 #include "sim/command/report/report.h"
 
-/* Prints each step with what the nodes do, and the checks. If `to` is NULL, it only tells stderr of skipped steps and
- * of an expectation that is not met. */
+/* Prints each step with what the nodes do, the metrics that were asked for, and the checks. */
 void run_script_report(const struct run *run, const struct report_style *style, FILE *to);
-/* Call it after the conclusion. An expectation that is not met fails the run. */
-void run_script_judge(struct run *run);
+/* Without a report: tells stderr of skipped steps, and of a line that is not met. */
+void run_script_tell_problems(const struct run *run);
 
 #endif

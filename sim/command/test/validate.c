@@ -6,6 +6,7 @@
 #include "sim/command/report/report_advice.h"
 #include "sim/command/report/report_translations.h"
 #include "sim/format/json_write.h"
+#include "sim/run/script/review.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/designs.h"
 #include "sim/study/sweep/sweep.h"
@@ -56,6 +57,20 @@ static bool check_designs(const struct scenario *scenario, struct text *mistakes
     return count > 0;
 }
 
+/* Only playing shows whether the steps are possible. */
+static bool check_script(const struct scenario *scenario, struct text *mistakes) {
+    if (scenario->script == NULL) {
+        return true;
+    }
+    struct script_review review = script_review(scenario);
+    const bool is_good = review.error.length == 0;
+    if (!is_good) {
+        text_add(mistakes, "%s", review.error.bytes);
+    }
+    script_review_free(&review);
+    return is_good;
+}
+
 /* Finds ":LINE:COLUMN: " in a message. Returns where the text after it begins, or NULL. */
 static const char *find_place(const char *message, size_t *file_length, uint64_t place[2]) {
     static const char digits[] = "0123456789";
@@ -98,7 +113,8 @@ static bool validate(const char *path, const struct scenario_options *reading, s
     struct text errors = {0};
     struct scenario *scenario = scenario_read(path, reading, &errors);
     const char *warnings = scenario != NULL ? scenario->warnings : "";
-    bool is_valid = scenario != NULL && check_designs(scenario, &errors) && check_vary(scenario, reading, &errors);
+    bool is_valid = scenario != NULL && check_designs(scenario, &errors) && check_vary(scenario, reading, &errors) &&
+                    check_script(scenario, &errors);
     if (json != NULL) {
         json_begin_object_lines(json, NULL);
         json_put_string(json, "scenario", path);
@@ -113,7 +129,7 @@ static bool validate(const char *path, const struct scenario_options *reading, s
         describe(scenario);
         report_translations(scenario, "note: ", false, stdout);
     }
-    if (is_valid && json == NULL && scenario->designs.has_old_timeouts) {
+    if (is_valid && json == NULL && scenario->script == NULL && scenario->designs.has_old_timeouts) {
         printf("note: %s\n", finding_kinds[FINDING_NO_VERSION].sentence);
     }
     if (is_valid) {

@@ -284,7 +284,8 @@ static enum exit_status view_usual_race(const struct view_order *order) {
 }
 
 static enum exit_status run_view(const struct invocation *line) {
-    struct view_order order = {.command = line->command,
+    struct view_order order = {.line = line,
+                               .command = line->command,
                                .operand = line->operand_count > 0 ? line->operands[0] : NULL,
                                .theme = picture_theme(line),
                                .has_size = option_given(line, "--size"),
@@ -370,11 +371,13 @@ static const struct option_row rows[] = {
      .needs = ANY_OUTPUT,
      .help = "in space-time, explain the last event of this node: store/3"},
     {.name = "--why",
+     .not_for_scripts = "its steps leave nothing to chance",
      .help = "find the moment that decided the failure, like spacelike why, and mark it in space-time or the window"},
     {.name = "--operation",
      .type = OPTION_TEXT,
      .value = "WHICH",
      .otherwise = "slowest",
+     .not_for_scripts = "its requests wait for the next step, not for the system",
      .needs = ANY_OUTPUT,
      .help = "operation for the waterfall: slowest, median, failed, or an index in ops.csv"},
     {ROW_SEED},

@@ -9,6 +9,7 @@
 enum { VIEW_MOST_PICTURES = 32 };
 
 struct view_order {
+    const struct invocation *line;
     const char *command, *operand;
     enum canvas_form form;
     enum theme theme;

@@ -189,6 +189,13 @@ static bool find_spans(const struct viewed *viewed, struct spans *spans) {
     struct text error = {0};
     uint32_t index;
     *spans = (struct spans){0};
+    if (viewed->run->player != NULL) { /* among several charts, this one is left out */
+        if (order->path != NULL) {
+            usage_error(order->command,
+                        "the chart \"waterfall\" is not for a script: its requests wait for the next step");
+        }
+        return order->path == NULL;
+    }
     if (choose_operation(viewed->run, order->operation != NULL ? order->operation : "slowest", &index, &error)) {
         struct critical_paths paths = critical_paths_of(viewed->run, &index, 1);
         *spans = spans_of(viewed->run, &paths.items[0]);
@@ -300,7 +307,8 @@ static enum exit_status draw(const struct viewed *viewed) {
     if (order->node != NULL && !find_node(order->command, facts, order->node, &node)) {
         return EXIT_INPUT;
     }
-    if (!uses_all_options(order, needs)) {
+    if ((viewed->scenario != NULL && !options_suit_scenario(order->line, viewed->scenario)) ||
+        !uses_all_options(order, needs)) {
         return EXIT_INPUT;
     }
     struct spans spans = {0};

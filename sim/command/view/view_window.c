@@ -145,7 +145,8 @@ static enum exit_status show_scenario(const struct view_order *order) {
     struct scenario_options reading = order->reading;
     reading.keeps_origin = true; /* the window keeps its comments */
     struct scenario *scenario = single_read_only_one(order->operand, &reading);
-    if (scenario == NULL) {
+    if (scenario == NULL || !options_suit_scenario(order->line, scenario)) {
+        scenario_free(scenario);
         return EXIT_INPUT;
     }
     single_expect_crash(scenario, order->reading.sets, order->reading.set_count, &(struct run_options){0});
@@ -159,7 +160,9 @@ static enum exit_status show_folder(const struct view_order *order) {
     struct saved_run *saved = view_saved_run(order);
     struct scenario *scenario = saved != NULL ? view_saved_scenario(saved) : NULL;
     enum exit_status status = EXIT_INPUT;
-    if (scenario != NULL) {
+    if (scenario != NULL && !options_suit_scenario(order->line, scenario)) {
+        scenario_free(scenario);
+    } else if (scenario != NULL) {
         single_expect_crash(scenario, (const char *const *)saved->sets, saved->set_count,
                             &(struct run_options){.tie_salt = saved->tie_salt});
         status = show(order, scenario, saved);

@@ -1,4 +1,5 @@
 /* Signals, crashes and cores, as provided by the module's launcher. */
+#include "sim/base/interrupt.h"
 #include "sim/base/wall_clock.h"
 #include "sim/base/wasi/host.h"
 #include "sim/host/cores.h"
@@ -16,13 +17,26 @@ uint32_t cores_given(void) {
 static int watchers; /* calls of stop_watch that have not ended */
 static bool has_happened;
 
-void stop_watch_abruptly(const char *words) {
-    (void)words;
+/* The launcher cannot print the words, so it only stops watching. */
+void stop_abruptly(const char *words) {
+    if (watchers > 0 && host_signal() == 0) {
+        host_watch_signals(words == NULL);
+    }
+}
+
+static double signal_age_s(void) {
+    static double seen_at;
+    if (host_signal() == 0) {
+        return -1;
+    }
+    seen_at = seen_at > 0 ? seen_at : wall_seconds();
+    return wall_seconds() - seen_at;
 }
 
 void stop_watch(void) {
     if (watchers++ == 0) {
         host_watch_signals(1);
+        interrupt_set_source(signal_age_s);
     }
 }
 
@@ -45,12 +59,13 @@ int stop_end(void) {
     has_happened = has_happened || number != 0;
     if (watchers > 0 && --watchers == 0) {
         host_watch_signals(0);
+        interrupt_set_source(NULL);
     }
     return number;
 }
 
 bool stop_has_happened(void) {
-    return has_happened;
+    return has_happened || host_signal() != 0;
 }
 
 void stop_as(int number) {

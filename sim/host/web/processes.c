@@ -10,7 +10,7 @@ uint32_t cores_given(void) {
 
 /* ---- Requests to stop ---- */
 
-void stop_watch_abruptly(const char *words) {
+void stop_abruptly(const char *words) {
     (void)words;
 }
 

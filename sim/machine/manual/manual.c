@@ -43,7 +43,7 @@ static void find_place(void *context, sim_time at, uint64_t place, const struct 
 
 static void execute_now(struct world *world, const struct event *event) {
     struct place_search search = {event->payload, event->node, event->small, event->kind, world_now(world), UINT64_MAX};
-    world_each_pending(world, find_place, &search);
+    world_each_queued(world, find_place, &search);
     assert(search.place != UINT64_MAX);
     world_execute(world, search.place);
 }

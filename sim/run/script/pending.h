@@ -1,4 +1,5 @@
-/* The pending events of a run that a script plays, and which of them a step means. */
+/* The pending events of a run that a script plays, and which of them a step means. They are indexed, so a step takes no
+ * longer if many other messages wait. */
 #ifndef SIM_RUN_SCRIPT_PENDING_H
 #define SIM_RUN_SCRIPT_PENDING_H
 
@@ -6,16 +7,17 @@
 #include "sim/scenario/script/script.h"
 
 enum pending_sort {
-    PENDING_BY_ITSELF, /* work of a core or a port, and messages of a node to itself and to clients */
+    /* Work of a core, a port or a disk that does not stall, and messages of a node to itself and to clients. */
+    PENDING_BY_ITSELF,
     PENDING_BETWEEN_NODES,
-    PENDING_AT_DISK, /* of a node that is up */
-    PENDING_OF_TIMER
+    PENDING_OF_TIMER,
+    PENDING_SORTS
 };
 
 struct pending_item {
     struct event event;
+    struct queue_entry entry;
     sim_time at;
-    uint64_t place; /* for world_execute */
     uint64_t since; /* the sequence from its scheduling or arming */
     enum pending_sort sort;
     node_id from;     /* of a message */
@@ -29,20 +31,23 @@ struct pending_items {
     uint32_t count, capacity;
 };
 
-/* Replaces the items by the messages, timers or syncs that have the step's nodes, name, key and words, oldest first.
- * It ignores nth=. NODE_NONE stands for any node. */
-void pending_list(const struct run *run, const struct script_step *step, struct pending_items *items);
+struct pending_index; /* part of the world */
+struct pending_index *pending_index_new(struct run *run);
+void pending_set_stalled(struct pending_index *index, node_id node, bool is_stalled);
 
-struct pending_wish {
-    uint32_t sorts;         /* a bit for each */
-    const bool *is_stalled; /* by node: its disk is left out */
-    sim_time until;
-};
-/* Finds the one that is due first. False: there is none. */
-bool pending_find_earliest(const struct run *run, struct pending_wish wish, struct pending_item *found);
+/* Finds the one that is due first, up to `until`. `sorts` has a bit for each. False: there is none. */
+bool pending_find_earliest(struct pending_index *index, uint32_t sorts, sim_time until, struct pending_item *found);
+/* Of messages it finds the step's nth oldest, and of timers and syncs the one that is due first. */
+bool pending_find_named(struct pending_index *index, const struct script_step *step, struct pending_item *found);
+/* Call it before the event is executed or dropped. Returns its place for world_execute. */
+uint64_t pending_take(struct pending_index *index, const struct pending_item *item);
+
+/* Replaces the items by the messages, timers or syncs that have the step's nodes, name and key, oldest first. NODE_NONE
+ * stands for any node. */
+void pending_list(struct pending_index *index, const struct script_step *step, struct pending_items *items);
+/* Counts the messages that have the step's nodes and name, and were sent before this sequence. */
+uint32_t pending_count_before(struct pending_index *index, const struct script_step *step, uint64_t sequence);
 
 void pending_add_words(const struct run *run, const struct pending_item *message, struct text *out);
-/* Whether a line of text has the pattern as whole words. " ... " in the pattern stands for anything. */
-bool pending_words_match(const char *text, const char *pattern);
 
 #endif

@@ -1,23 +1,17 @@
 #include "sim/run/script/player.h"
 
-#include "sim/load/scripted.h"
 #include "sim/machine/manual/manual.h"
+#include "sim/run/branch.h"
 #include "sim/run/crash.h"
+#include "sim/run/script/clients.h"
 #include "sim/run/script/pending.h"
 
 #include <assert.h>
-#include <stdlib.h>
 
-enum { MOST_MOVES = 200000 /* of one step */, COMPACT_EVERY = 64 /* moves */ };
+enum { MOST_MOVES = 200000 /* of one step */ };
 
 /* Requests and faults are no events. They wait this long, so that they clearly come after the step before them. */
 static const sim_time moment = SIM_MICROSECOND;
-
-struct scripted_request {
-    struct request request;
-    uint32_t client; /* from 0 */
-    struct operation *operation;
-};
 
 struct script_player {
     struct run *run;
@@ -25,105 +19,17 @@ struct script_player {
     bool skips;    /* steps that are not possible */
     struct script_step step;
     bool has_step;
-    uint32_t step_moves; /* that the step itself has made */
-    uint32_t moves;      /* since the last step began, with those that have followed by themselves */
-    uint64_t all_moves;
+    uint32_t step_moves;       /* that the step itself has made */
+    uint32_t moves;            /* since the last step began, with those that have followed by themselves */
     enum step_outcome outcome; /* of the last step */
     sim_time clock;            /* of the last move. The world's time is later after a pause in the middle of a wait */
     sim_time run_until;
-    bool *is_cut, *is_stalled; /* by node */
-    uint64_t *sequences;       /* by client: its greatest one */
-    struct scripted_request *requests;
-    uint32_t request_count, request_capacity;
-    uint64_t calls;
-    int64_t last_post; /* the system's number for it, which `retract` needs */
+    bool *is_cut; /* by node */
+    struct pending_index *pending;
+    struct script_clients *clients;
+    struct script_branch branch;  /* that the run has taken */
+    struct script_branch planned; /* that script_player_take will take */
 };
-
-/* ---- Requests ---- */
-
-static void take_scripted_reply(void *context, node_id client, const struct reply *reply) {
-    struct script_player *player = context;
-    const uint64_t number = reply->call >> 32;
-    (void)client;
-    if (number == 0 || number > player->request_count) {
-        return;
-    }
-    const struct scripted_request *it = &player->requests[number - 1];
-    load_end_scripted(player->run->load, it->operation, reply);
-    if (it->request.kind == OP_POST && reply->status == REPLY_OK) {
-        player->last_post = reply->value;
-    }
-}
-
-static void send_scripted(struct script_player *player, struct scripted_request *it, node_id to) {
-    it->request.call = (uint64_t)(it - player->requests + 1) << 32 | ++player->calls;
-    it->request.attempt++;
-    cluster_request(player->run->cluster, player->run->scenario->node_count + it->client, to, &it->request);
-}
-
-/* Each change writes a value of its own, as those of a workload do. Returns the number of the parts. */
-static int64_t add_scripted_parts(struct run *run, const struct script_step *step, uint32_t client, uint32_t sequence) {
-    struct operation_part parts[PARTS_MOST];
-    assert(step->part_count > 0 && step->part_count <= PARTS_MOST);
-    for (uint32_t i = 0; i < step->part_count; i++) {
-        const struct operation_part *it = &step->parts[i];
-        const bool is_change = it->kind == OP_WRITE || it->kind == OP_APPEND;
-        parts[i] = (struct operation_part){.kind = it->kind, .key = it->key, .expected = it->expected};
-        parts[i].value = is_change ? load_scripted_value(run->load, client, OP_WRITE, sequence) * 100 + i : 0;
-    }
-    return cluster_parts_add(run->cluster, parts, step->part_count);
-}
-
-static void begin_scripted(struct script_player *player, const struct script_step *step) {
-    struct run *run = player->run;
-    const uint32_t client = (uint32_t)script_option_or(step, SCRIPT_CLIENT, 1) - 1;
-    const uint64_t sequence = script_option_or(step, SCRIPT_SEQUENCE, player->sequences[client] + 1);
-    const bool has_parts = step->operation == OP_TRANSACTION;
-    const int64_t value = has_parts ? add_scripted_parts(run, step, client, (uint32_t)sequence)
-                                    : load_scripted_value(run->load, client, step->operation, (uint32_t)sequence);
-    const int64_t expected = step->operation == OP_RETRACT ? player->last_post : 0;
-    const struct request request = {.kind = step->operation,
-                                    .session = load_session_of(run->load, client),
-                                    .sequence = sequence,
-                                    .clock =
-                                        (sim_time)script_option_or(step, SCRIPT_CLOCK, (uint64_t)world_now(run->world)),
-                                    .key = script_option_or(step, SCRIPT_KEY, has_parts ? step->parts[0].key : 0),
-                                    .value = (int64_t)script_option_or(step, SCRIPT_VALUE, (uint64_t)value),
-                                    .expected = (int64_t)script_option_or(step, SCRIPT_EXPECTED, (uint64_t)expected),
-                                    .value_bytes = (uint32_t)script_option_or(step, SCRIPT_BYTES, 0)};
-    player->sequences[client] = sequence > player->sequences[client] ? sequence : player->sequences[client];
-    player->requests = arena_array_reserve(world_state(run->world), player->requests, player->request_count,
-                                           &player->request_capacity, sizeof *player->requests);
-    struct scripted_request *it = &player->requests[player->request_count++];
-    *it = (struct scripted_request){request, client, load_begin_scripted(run->load, client, &request)};
-    send_scripted(player, it, step->node);
-}
-
-/* The last request with the step's client and sequence, as far as it gives them; NULL: there is none. */
-static struct scripted_request *find_scripted(const struct script_player *player, const struct script_step *step) {
-    for (uint32_t i = player->request_count; i-- > 0;) {
-        struct scripted_request *it = &player->requests[i];
-        if (script_option_or(step, SCRIPT_CLIENT, it->client + 1) == it->client + 1 &&
-            script_option_or(step, SCRIPT_SEQUENCE, it->request.sequence) == it->request.sequence) {
-            return it;
-        }
-    }
-    return NULL;
-}
-
-/* A store would take a second operation with the same numbers for a retry, and a checker would not. */
-static bool is_sequence_free(const struct script_player *player, const struct script_step *step) {
-    struct script_step same = *step;
-    script_give(&same, SCRIPT_CLIENT, script_option_or(step, SCRIPT_CLIENT, 1));
-    return !script_has(step, SCRIPT_SEQUENCE) || find_scripted(player, &same) == NULL;
-}
-
-static void keep_scripted_operations(void *context, struct snapshot *snapshot) {
-    const struct script_player *player = context;
-    for (uint32_t i = 0; i < player->request_count; i++) {
-        snapshot_keep(snapshot, player->requests[i].operation, sizeof(struct operation));
-    }
-}
 
 /* ---- The next move ---- */
 
@@ -138,7 +44,7 @@ struct player_move {
 
 static bool find_move(const struct script_player *player, uint32_t sorts, sim_time until, struct player_move *move) {
     *move = (struct player_move){.kind = MOVE_EVENT};
-    if (!pending_find_earliest(player->run, (struct pending_wish){sorts, player->is_stalled, until}, &move->item)) {
+    if (!pending_find_earliest(player->pending, sorts, until, &move->item)) {
         return false;
     }
     move->at = move->item.at;
@@ -146,30 +52,21 @@ static bool find_move(const struct script_player *player, uint32_t sorts, sim_ti
 }
 
 static bool find_automatic_move(const struct script_player *player, struct player_move *move) {
-    return find_move(player, 1u << PENDING_BY_ITSELF | 1u << PENDING_AT_DISK, SIM_NEVER, move);
+    return find_move(player, 1u << PENDING_BY_ITSELF, SIM_NEVER, move);
 }
 
-/* Of messages it takes the nth oldest, and of timers and syncs the one that is due first. */
 static bool find_named_move(const struct script_player *player, struct player_move *move) {
     const struct script_step *step = &player->step;
-    const bool is_message = step->kind != SCRIPT_TIMEOUT && step->kind != SCRIPT_SYNC;
-    struct pending_items items = {0};
-    pending_list(player->run, step, &items);
-    uint64_t index = script_option_or(step, SCRIPT_NTH, 1) - 1;
-    for (uint32_t i = 1; !is_message && i < items.count; i++) {
-        index = items.items[i].at < items.items[index].at ? i : index;
+    struct pending_item item;
+    if (!pending_find_named(player->pending, step, &item)) {
+        return false;
     }
-    const bool is_found = index < items.count;
-    if (is_found) {
-        const struct pending_item *item = &items.items[index];
-        const enum move_kind kind = step->kind == SCRIPT_DROP        ? MOVE_DROP
-                                    : step->kind == SCRIPT_DUPLICATE ? MOVE_COPY
-                                    : item->has_key                  ? MOVE_ENTRY
-                                                                     : MOVE_EVENT;
-        *move = (struct player_move){.kind = kind, .at = item->at, .item = *item};
-    }
-    free(items.items);
-    return is_found;
+    const enum move_kind kind = step->kind == SCRIPT_DROP        ? MOVE_DROP
+                                : step->kind == SCRIPT_DUPLICATE ? MOVE_COPY
+                                : item.has_key                   ? MOVE_ENTRY
+                                                                 : MOVE_EVENT;
+    *move = (struct player_move){.kind = kind, .at = item.at, .item = item};
+    return true;
 }
 
 static bool is_possible_at_node(const struct script_player *player) {
@@ -183,9 +80,8 @@ static bool is_possible_at_node(const struct script_player *player) {
     case SCRIPT_RESTART:
         return manual_can_restart(player->run->cluster, step->node);
     case SCRIPT_REQUEST:
-        return is_sequence_free(player, step);
     case SCRIPT_RETRY:
-        return find_scripted(player, step) != NULL;
+        return script_clients_obstacle(player->clients, step) == NULL;
     default:
         return !script_is_of_operator(step) || manual_can_ask(player->run->cluster, step->node);
     }
@@ -243,24 +139,23 @@ static bool find_next_move(struct script_player *player, struct player_move *mov
 static void act_at_node(struct script_player *player) {
     const struct script_step *step = &player->step;
     struct cluster *cluster = player->run->cluster;
-    if (step->kind == SCRIPT_REQUEST) {
-        begin_scripted(player, step);
-    } else if (step->kind == SCRIPT_RETRY) {
-        load_retry_scripted(find_scripted(player, step)->operation);
-        send_scripted(player, find_scripted(player, step), step->node);
+    if (step->kind == SCRIPT_REQUEST || step->kind == SCRIPT_RETRY) {
+        script_clients_send(player->clients, step);
     } else if (step->kind >= SCRIPT_KILL && step->kind <= SCRIPT_WIPE) {
-        player->is_stalled[step->node] = false;
+        pending_set_stalled(player->pending, step->node, false);
         manual_harm(cluster, step->node, (enum outside_harm)(step->kind - SCRIPT_KILL),
                     script_option_or(step, SCRIPT_DRAW, 1));
     } else if (step->kind == SCRIPT_RESTART) {
         cluster_restart(cluster, step->node);
     } else if (step->kind == SCRIPT_STOP) {
         manual_stop(cluster, step->node);
-        player->is_stalled[step->node] = player->is_stalled[step->node] && cluster_is_up(cluster, step->node);
+        if (!cluster_is_up(cluster, step->node)) {
+            pending_set_stalled(player->pending, step->node, false);
+        }
     } else if (script_is_of_operator(step)) {
         manual_ask(cluster, step->node, (enum admin_kind)(step->kind - SCRIPT_MEMBER_ADD), step->targets);
     } else if (step->kind == SCRIPT_STALL || step->kind == SCRIPT_UNSTALL) {
-        player->is_stalled[step->node] = step->kind == SCRIPT_STALL;
+        pending_set_stalled(player->pending, step->node, step->kind == SCRIPT_STALL);
     } else if (step->kind == SCRIPT_CUT) {
         player->is_cut[step->node] = true;
     } else if (step->kind == SCRIPT_HEAL) {
@@ -277,18 +172,16 @@ static void make_move(struct script_player *player, const struct player_move *mo
     player->step_moves += move->is_of_step;
     player->moves++;
     if (move->kind == MOVE_EVENT) {
-        world_execute(run->world, move->item.place);
+        world_execute(run->world, pending_take(player->pending, &move->item));
     } else if (move->kind == MOVE_ENTRY) {
+        pending_take(player->pending, &move->item);
         manual_fire_entry(run->cluster, &move->item.event, move->item.key);
     } else if (move->kind == MOVE_DROP) {
-        manual_drop_message(run->cluster, &move->item.event, move->item.place);
+        manual_drop_message(run->cluster, &move->item.event, pending_take(player->pending, &move->item));
     } else if (move->kind == MOVE_COPY) {
         manual_deliver_copy(run->cluster, &move->item.event);
     } else {
         act_at_node(player);
-    }
-    if (++player->all_moves % COMPACT_EVERY == 0) {
-        world_compact_queue(run->world);
     }
     if (player->moves == MOST_MOVES) {
         player->outcome = STEP_ENDLESS;
@@ -311,11 +204,37 @@ struct script_player *script_player_new(struct run *run) {
     struct script_player *player = arena_alloc(arena, sizeof *player);
     player->run = run;
     player->is_cut = arena_alloc(arena, scenario->node_count * sizeof *player->is_cut);
-    player->is_stalled = arena_alloc(arena, scenario->node_count * sizeof *player->is_stalled);
-    player->sequences = arena_alloc(arena, (scenario->endpoint_count - scenario->node_count) * sizeof(uint64_t));
-    cluster_on_reply(run->cluster, take_scripted_reply, player);
-    world_on_save(run->world, keep_scripted_operations, player);
+    player->pending = pending_index_new(run);
+    player->clients = script_clients_new(run);
     return player;
+}
+
+struct pending_index *script_player_pending(const struct script_player *player) {
+    return player->pending;
+}
+
+const struct script_clients *script_player_clients(const struct script_player *player) {
+    return player->clients;
+}
+
+void script_player_note_branch(struct script_player *player, const struct scenario *to) {
+    player->branch = (struct script_branch){player->run->scenario, to, world_now(player->run->world)};
+}
+
+struct script_branch script_player_branch(const struct script_player *player) {
+    return player->branch;
+}
+
+void script_player_plan_branch(struct script_player *player, struct script_branch branch) {
+    player->planned = branch;
+}
+
+static void take_planned_branch(struct script_player *player) {
+    struct text error = {0};
+    world_pass_time(player->run->world, player->planned.at);
+    const bool is_changed = run_change(player->run, player->planned.to, &error);
+    assert(is_changed); /* the first run has taken it */
+    player->planned.to = NULL;
 }
 
 /* False: the script is over. */
@@ -354,7 +273,9 @@ static void finish_script_step(void *context) {
     struct script_player *player = context;
     struct player_move move;
     while (!world_is_stopped(player->run->world) && player->outcome == STEP_TAKEN && find_next_move(player, &move)) {
-        if (move.at >= player->run->scenario->duration) {
+        if (player->planned.to != NULL && move.at > player->planned.at) {
+            take_planned_branch(player);
+        } else if (move.at >= player->run->scenario->duration) {
             player->outcome = STEP_TOO_LATE;
         } else {
             make_move(player, &move);

@@ -13,6 +13,18 @@ struct script_player; /* part of the world */
 
 struct script_player *script_player_new(struct run *run); /* for run_prepare */
 
+struct pending_index *script_player_pending(const struct script_player *player);
+const struct script_clients *script_player_clients(const struct script_player *player);
+
+/* A change of the scenario in the middle of a run (run_change). */
+struct script_branch {
+    const struct scenario *from, *to; /* NULL: there is none */
+    sim_time at;
+};
+void script_player_note_branch(struct script_player *player, const struct scenario *to); /* just before it */
+struct script_branch script_player_branch(const struct script_player *player);
+void script_player_plan_branch(struct script_player *player, struct script_branch branch); /* for script_player_take */
+
 /* Takes the place of world_run. After the last step, or after one that fails, only the time passes. */
 uint64_t script_player_advance(struct script_player *player, sim_time until, uint64_t most);
 

@@ -2,15 +2,20 @@
 
 #include "sim/base/visible.h"
 #include "sim/machine/manual/manual.h"
+#include "sim/run/crash.h"
+#include "sim/run/script/clients.h"
+#include "sim/run/script/pattern.h"
 #include "sim/run/script/pending.h"
 #include "sim/run/script/player.h"
+#include "sim/run/script/wording.h"
 #include "sim/run/transcript/recorder.h"
 #include "sim/run/transcript/step_words.h"
 #include "sim/run/words/names.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
-enum { MOST_POSSIBLE = 30, MOST_SKIPPED = 20 }; /* that are listed */
+enum { MOST_POSSIBLE = 30, MOST_SKIPPED = 20, MOST_MISWORDED = 20 }; /* that are listed */
 
 struct reviewing {
     struct run *run;
@@ -19,15 +24,27 @@ struct reviewing {
      * other lines begin with a space. */
     struct text steps;
     const char *matched; /* the one among them that an expectation has named last; NULL: none */
+    struct wording *wording;
+    bool has_transcript, needs_words; /* for all steps; for this one */
     bool skips, was_skipped;
     struct script_review review;
 };
 
 /* ---- The transcript ---- */
 
-static enum step_detail choose_all_words(void *context, const struct run_step *step) {
-    (void)context, (void)step;
-    return DETAIL_WORDS;
+static enum step_detail choose_words(void *context, const struct run_step *step) {
+    const struct reviewing *reviewing = context;
+    (void)step;
+    return reviewing->needs_words ? DETAIL_WORDS : DETAIL_NONE;
+}
+
+/* Words take most of the time, and a model may look at all its keys for them. `next` is the line after the step. */
+static void plan_words(struct reviewing *reviewing, const struct script *script, const struct script_step *next) {
+    const struct script_step *end = script->steps + script->count;
+    while (next < end && next->kind == SCRIPT_SKIP) {
+        next++;
+    }
+    reviewing->needs_words = reviewing->has_transcript || (next < end && next->kind == SCRIPT_EXPECT);
 }
 
 static const char *line_after(const char *line) {
@@ -59,17 +76,44 @@ static void take_reviewed_step(void *context, struct run_step *step) {
 
 static void watch_review(void *context, struct run *run) {
     struct reviewing *reviewing = context;
-    const struct step_recorder_order order = {
-        .context = reviewing, .choose = choose_all_words, .take = take_reviewed_step};
+    const struct step_recorder_order order = {.context = reviewing, .choose = choose_words, .take = take_reviewed_step};
     reviewing->run = run;
     reviewing->recorder = step_recorder_new(run->cluster, &order);
 }
 
-static void add_line_and_problem(const struct reviewing *reviewing, const struct script_step *step, const char *problem,
+static void add_line_and_problem(struct reviewing *reviewing, const struct script_step *step, const char *problem,
                                  struct text *out) {
-    text_add(out, "%s:%u:1: ", reviewing->run->scenario->path, step->line);
-    text_add_visible(out, step->text);
-    text_add(out, ": %s\n", problem);
+    struct text line = {0};
+    text_add_visible(&line, step->text);
+    text_add(out, "%s:%u:1: %s: %s\n", reviewing->run->scenario->path, step->line, line.bytes, problem);
+    if (reviewing->review.failure.text[0] == '\0') {
+        reviewing->review.failure = phrase_of("line %u: %s: %s", step->line, problem, line.bytes);
+    }
+    text_free(&line);
+}
+
+/* ---- Lines that can never match ---- */
+
+/* False: it has added an error. */
+static bool check_wording(struct reviewing *reviewing, const struct script_step *line) {
+    const bool is_input = !line->is_denied && !line->is_indented;
+    struct text problem = {0};
+    text_add(&problem, "no %s of this node can have these words: ", is_input ? "input" : "step");
+    const bool is_good = wording_allows(reviewing->wording, line->node, is_input, line->words, &problem);
+    if (!is_good) {
+        add_line_and_problem(reviewing, line, problem.bytes, &reviewing->review.error);
+    }
+    text_free(&problem);
+    return is_good;
+}
+
+/* An expected line is only checked if it is not met. */
+static void check_denied_lines(struct reviewing *reviewing, const struct script *script) {
+    uint32_t count = 0;
+    for (const struct script_step *it = script->steps; it < script->steps + script->count && count < MOST_MISWORDED;
+         it++) {
+        count += it->kind == SCRIPT_EXPECT && it->is_denied && !check_wording(reviewing, it);
+    }
 }
 
 /* ---- Expectations ---- */
@@ -81,9 +125,13 @@ static const char *step_after(const char *step) {
     return step;
 }
 
+static const char *input_of_step(const char *step) {
+    return strstr(step, "  ");
+}
+
 static bool has_words_in_step(const char *step, const char *pattern) {
-    for (const char *line = step, *end = step_after(step); line < end; line = line_after(line)) {
-        if (pending_words_match(line, pattern)) {
+    for (const char *line = input_of_step(step), *end = step_after(step); line < end; line = line_after(line)) {
+        if (pattern_matches(line, pattern)) {
             return true;
         }
     }
@@ -99,7 +147,8 @@ static bool is_step_of(const struct reviewing *reviewing, const char *step, node
 static const char *find_expected(const struct reviewing *reviewing, const char *from, const struct script_step *line) {
     for (const char *step = from; *step != '\0'; step = step_after(step)) {
         if (is_step_of(reviewing, step, line->node) &&
-            (line->is_denied ? has_words_in_step(step, line->words) : pending_words_match(step, line->words))) {
+            (line->is_denied ? has_words_in_step(step, line->words)
+                             : pattern_matches(input_of_step(step), line->words))) {
             return step;
         }
     }
@@ -109,10 +158,7 @@ static const char *find_expected(const struct reviewing *reviewing, const char *
 /* Returns what is wrong, or NULL. */
 static const char *judge_expected(struct reviewing *reviewing, const struct script_step *line) {
     const char *all = reviewing->steps.length > 0 ? reviewing->steps.bytes : "", *matched = reviewing->matched;
-    if (line->node == NODE_NONE && matched == NULL) {
-        return "no line with \">\" and a node comes before this one";
-    }
-    if (line->node == NODE_NONE) {
+    if (line->is_indented) {
         if (has_words_in_step(matched, line->words) != line->is_denied) {
             return NULL;
         }
@@ -130,7 +176,9 @@ static void review_expectation(struct reviewing *reviewing, const struct script_
     struct script_review *review = &reviewing->review;
     const char *problem = reviewing->was_skipped ? NULL : judge_expected(reviewing, line);
     review->expectation_count += !reviewing->was_skipped;
-    if (problem != NULL) {
+    /* One word alone asks which input the node gets, and the failure shows that. */
+    const bool is_one_input = !line->is_indented && strpbrk(line->words, " \t") == NULL;
+    if (problem != NULL && (is_one_input || check_wording(reviewing, line))) {
         add_line_and_problem(reviewing, line, problem, &review->unmet);
         text_add(&review->unmet, "%s\n", reviewing->steps.length > 0 ? "This happens:" : "No node takes a step.");
         add_indented(reviewing->steps.length > 0 ? reviewing->steps.bytes : "", 2, &review->unmet);
@@ -157,7 +205,8 @@ static struct script_step step_of_item(enum script_kind kind, const struct pendi
 
 static void add_possible_of_kind(const struct run *run, enum script_kind kind, struct text *out) {
     struct pending_items items = {0};
-    pending_list(run, &(struct script_step){.kind = kind, .node = NODE_NONE, .from = NODE_NONE}, &items);
+    pending_list(script_player_pending(run->player),
+                 &(struct script_step){.kind = kind, .node = NODE_NONE, .from = NODE_NONE}, &items);
     const uint32_t first = items.count > MOST_POSSIBLE ? items.count - MOST_POSSIBLE : 0;
     for (uint32_t i = first; i < items.count; i++) {
         const struct script_step step = step_of_item(kind, &items, i);
@@ -195,7 +244,7 @@ static void add_possible_steps(const struct run *run, struct text *out) {
     text_free(&steps);
 }
 
-static const char *why_impossible(const struct script_step *step) {
+static const char *why_impossible(const struct run *run, const struct script_step *step) {
     switch (step->kind) {
     case SCRIPT_DELIVER:
     case SCRIPT_DROP:
@@ -208,9 +257,8 @@ static const char *why_impossible(const struct script_step *step) {
     case SCRIPT_RESTART:
         return "that node is not down";
     case SCRIPT_RETRY:
-        return "no such request was sent";
     case SCRIPT_REQUEST:
-        return "the client has used that sequence; retry sends a request again";
+        return script_clients_obstacle(script_player_clients(run->player), step);
     default:
         return script_is_of_operator(step) ? "that node is down, or is not a leader" : "that node is down";
     }
@@ -219,7 +267,7 @@ static const char *why_impossible(const struct script_step *step) {
 static void note_skipped(struct reviewing *reviewing, const struct script_step *step) {
     struct script_review *review = &reviewing->review;
     reviewing->was_skipped = true;
-    text_add(&review->transcript, "        skipped: %s\n", why_impossible(step));
+    text_add(&review->transcript, "        skipped: %s\n", why_impossible(reviewing->run, step));
     if (++review->skipped_count <= MOST_SKIPPED) {
         text_add(&review->skipped, "%s%u", review->skipped_count > 1 ? ", " : "", step->line);
     }
@@ -239,7 +287,7 @@ static void review_step(struct reviewing *reviewing, const struct script_step *s
     if (outcome == STEP_IMPOSSIBLE && reviewing->skips) {
         note_skipped(reviewing, step);
     } else if (outcome == STEP_IMPOSSIBLE) {
-        add_line_and_problem(reviewing, step, why_impossible(step), &review->error);
+        add_line_and_problem(reviewing, step, why_impossible(reviewing->run, step), &review->error);
         add_possible_steps(reviewing->run, &review->error);
     } else if (outcome == STEP_ENDLESS) {
         add_line_and_problem(reviewing, step, "its events do not end; expected smaller steps", &review->error);
@@ -261,16 +309,21 @@ static void sum_up_skipped(struct script_review *review) {
     text_free(&numbers);
 }
 
-struct script_review script_review(const struct scenario *scenario) {
-    struct reviewing reviewing = {0};
+static struct script_review review_branch(const struct scenario *scenario, struct script_branch branch,
+                                          bool has_transcript) {
+    const struct script *script = scenario->script;
+    struct reviewing reviewing = {.has_transcript = has_transcript};
+    plan_words(&reviewing, script, script->steps);
     struct script_review *review = &reviewing.review;
     const struct run_options options = {
         .skips_claims = true, .catches_assertions = true, .watch = watch_review, .watch_context = &reviewing};
     struct run *run = run_prepare(scenario, &options);
+    reviewing.wording = wording_new(run);
+    check_denied_lines(&reviewing, script);
+    script_player_plan_branch(run->player, branch);
     script_player_take(run->player, NULL);
     step_recorder_flush(reviewing.recorder);
     text_free(&review->transcript); /* the boots come before the first line */
-    const struct script *script = scenario->script;
     for (const struct script_step *it = script->steps; it < script->steps + script->count; it++) {
         if (review->error.length > 0 || review->unmet.length > 0 || world_is_stopped(run->world)) {
             break;
@@ -280,6 +333,7 @@ struct script_review script_review(const struct scenario *scenario) {
         } else if (it->kind == SCRIPT_EXPECT) {
             review_expectation(&reviewing, it);
         } else {
+            plan_words(&reviewing, script, it + 1);
             review_step(&reviewing, it);
         }
     }
@@ -287,10 +341,44 @@ struct script_review script_review(const struct scenario *scenario) {
         sum_up_skipped(review);
     }
     review->end = world_now(run->world);
+    wording_free(reviewing.wording);
     run_free(run);
     step_recorder_free(reviewing.recorder);
     text_free(&reviewing.steps);
     return *review;
+}
+
+struct script_review script_review(const struct scenario *scenario) {
+    return review_branch(scenario, (struct script_branch){.to = NULL}, false);
+}
+
+struct script_review script_review_with_transcript(const struct scenario *scenario) {
+    return review_branch(scenario, (struct script_branch){.to = NULL}, true);
+}
+
+void script_judge_lines(const struct run *run, struct run_expectation *judged) {
+    if (run->was_stopped) {
+        judged->verdict = VERDICT_INCONCLUSIVE;
+        snprintf(judged->detail, sizeof judged->detail, "the run was stopped");
+        return;
+    }
+    const struct script_branch branch = script_player_branch(run->player);
+    struct script_review review = review_branch(branch.to != NULL ? branch.from : run->scenario, branch, false);
+    const bool is_met = review.failure.text[0] == '\0';
+    judged->verdict = is_met ? VERDICT_HOLDS : VERDICT_VIOLATED;
+    if (is_met) {
+        snprintf(judged->detail, sizeof judged->detail, "%u %s met", review.expectation_count,
+                 review.expectation_count == 1 ? "is" : "are");
+    } else {
+        const size_t most = sizeof judged->detail - 1;
+        size_t length = strnlen(review.failure.text, most);
+        while (((unsigned char)review.failure.text[length] & 0xc0) == 0x80) {
+            length--;
+        }
+        snprintf(judged->detail, sizeof judged->detail, "%.*s", (int)length, review.failure.text);
+    }
+    script_review_free(&review);
+    crash_about(run->cluster);
 }
 
 void script_review_free(struct script_review *review) {

@@ -3,19 +3,26 @@
 #ifndef SIM_RUN_SCRIPT_REVIEW_H
 #define SIM_RUN_SCRIPT_REVIEW_H
 
+#include "sim/run/run.h"
+#include "sim/run/words/phrase.h"
 #include "sim/scenario/script/script.h"
 
 struct script_review {
     struct text transcript; /* each step, and below it what the nodes do */
-    struct text error;      /* why a step cannot be played, with its place and the steps that can; empty: all can */
+    struct text error;      /* a step that cannot be played, or lines that can never match; empty: none */
     struct text unmet;      /* the first expectation that is not met, with its place; empty: all are */
     struct text skipped;    /* a line about the steps that were skipped; empty: none was */
+    struct phrase failure;  /* the first error or unmet line, in short; empty: none */
     uint32_t step_count, expectation_count, skipped_count; /* as far as it got */
     sim_time end;
 };
 
-struct script_review script_review(const struct scenario *scenario);
+struct script_review script_review(const struct scenario *scenario); /* its `transcript` has gaps */
+struct script_review script_review_with_transcript(const struct scenario *scenario);
 void script_review_free(struct script_review *review);
+
+/* Judges the expectation EXPECT_LINES of a run, by a review. */
+void script_judge_lines(const struct run *run, struct run_expectation *judged);
 
 /* Ends the scenario's run soon after the script, so that pictures show no empty hour. */
 void script_fit_duration(struct scenario *scenario, const struct script_review *review);

@@ -206,11 +206,9 @@ static void add_bounds(const struct expectation *expectation, struct json_writer
 }
 
 static void add_expectations(const struct run *run, struct json_writer *json) {
-    static const char *const kinds[] = {[EXPECT_CHECK] = "check",
-                                        [EXPECT_METRIC] = "metric",
-                                        [EXPECT_FAULT] = "fault",
-                                        [EXPECT_PACELC] = "pacelc",
-                                        [EXPECT_SOMETIMES] = "sometimes"};
+    static const char *const kinds[] = {
+        [EXPECT_CHECK] = "check",   [EXPECT_METRIC] = "metric",       [EXPECT_FAULT] = "fault",
+        [EXPECT_PACELC] = "pacelc", [EXPECT_SOMETIMES] = "sometimes", [EXPECT_LINES] = "script"};
     json_begin_array_lines(json, "expectations");
     for (uint32_t i = 0; i < run->expectation_count; i++) {
         const struct run_expectation *judged = &run->expectations[i];

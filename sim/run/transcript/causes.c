@@ -1,5 +1,6 @@
 #include "sim/run/transcript/causes.h"
 
+#include "sim/base/interrupt.h"
 #include "sim/base/memory.h"
 #include "sim/check/checks.h"
 #include "sim/check/linear/witness.h"
@@ -255,7 +256,8 @@ static void find_causes(struct cause_search *search) {
 
 struct causes *causes_of(const struct run *run, bool is_expected) {
     const struct run_check *check = violation_to_explain(run, is_expected);
-    if (check == NULL || run->scenario->design != NULL || has_real_servers(run->scenario) || run->was_stopped) {
+    if (check == NULL || run->scenario->design != NULL || has_real_servers(run->scenario) || run->was_stopped ||
+        interrupt_is_asked()) {
         return NULL;
     }
     struct causes *causes = memory_new(1, sizeof *causes);

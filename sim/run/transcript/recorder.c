@@ -152,23 +152,29 @@ static enum run_step_kind kind_of_step(const char *handler, const struct packet 
     return text_is_same(handler, "disk_done") ? RUN_STEP_SYNC : RUN_STEP_OTHER;
 }
 
+static const char *const input_words[][2] = {{"start", "starts"},
+                                             {"recover", "restarts"},
+                                             {"empty", "starts with an empty disk"},
+                                             {"join", "starts as a new machine"},
+                                             {"timer", "timer"},
+                                             {"call", "timer of a call"},
+                                             {"disk_done", "sync"},
+                                             {"disk_read", "its disk has read"},
+                                             {"work_done", "its work is done"},
+                                             {"copied", "a copy is complete"},
+                                             {"deferred", "its batch is due"},
+                                             {"admin", "request of an operator"},
+                                             {"stop", "is asked to stop"}};
+enum { INPUT_WORD_COUNT = sizeof input_words / sizeof input_words[0] };
+
+const char *step_recorder_input_words(size_t index) {
+    return index < INPUT_WORD_COUNT ? input_words[index][1] : NULL;
+}
+
 static void add_input_words(struct text *out, const char *handler, const char *about) {
-    static const char *const words[][2] = {{"start", "starts"},
-                                           {"recover", "restarts"},
-                                           {"empty", "starts with an empty disk"},
-                                           {"join", "starts as a new machine"},
-                                           {"timer", "timer"},
-                                           {"call", "timer of a call"},
-                                           {"disk_done", "sync"},
-                                           {"disk_read", "its disk has read"},
-                                           {"work_done", "its work is done"},
-                                           {"copied", "a copy is complete"},
-                                           {"deferred", "its batch is due"},
-                                           {"admin", "request of an operator"},
-                                           {"stop", "is asked to stop"}};
     const char *found = handler;
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
-        found = text_is_same(words[i][0], handler) ? words[i][1] : found;
+    for (size_t i = 0; i < INPUT_WORD_COUNT; i++) {
+        found = text_is_same(input_words[i][0], handler) ? input_words[i][1] : found;
     }
     text_add(out, "%s%s%s", found, about != NULL ? " " : "", about != NULL ? about : "");
 }

@@ -30,4 +30,7 @@ struct step_recorder *step_recorder_new(struct cluster *cluster, const struct st
 void step_recorder_flush(struct step_recorder *recorder);
 void step_recorder_free(struct step_recorder *recorder);
 
+/* How the inputs begin that are no messages: "restarts". NULL after the last one. */
+const char *step_recorder_input_words(size_t index);
+
 #endif

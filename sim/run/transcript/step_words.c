@@ -62,7 +62,7 @@ static void add_writes(const struct step_style *style, const struct run_step *st
 
 /* ---- Messages ---- */
 
-static struct phrase fate_of_send(const struct step_style *style, const struct run_send *send) {
+const char *step_hindrance_words(enum hindrance hindrance) {
     static const char *const reasons[] = {[HINDRANCE_NONE] = "dropped",
                                           [HINDRANCE_FAULT] = "a fault",
                                           [HINDRANCE_LOSS] = "by chance",
@@ -75,7 +75,11 @@ static struct phrase fate_of_send(const struct step_style *style, const struct r
                                           [HINDRANCE_FULL_QUEUE] = "full queue",
                                           [HINDRANCE_CANCELLED] = "cancelled",
                                           [HINDRANCE_MACHINE] = ""};
-    const char *reason = send->fault != NULL ? send->fault : reasons[send->hindrance];
+    return reasons[hindrance];
+}
+
+static struct phrase fate_of_send(const struct step_style *style, const struct run_send *send) {
+    const char *reason = send->fault != NULL ? send->fault : step_hindrance_words(send->hindrance);
     if (send->arrivals > 1) {
         return phrase_of(" (arrives %u times)", send->arrivals);
     }

@@ -103,12 +103,15 @@ bool fresh_cluster_run(const struct run *run, uint32_t number, sim_time clients_
     fresh.expectation_count = expectation != NULL;
     fresh.faults = faults;
     fresh.fault_count = 0;
-    const bool is_possible = list_lasting(run, faults, &fresh.fault_count, selectors);
+    bool is_possible = list_lasting(run, faults, &fresh.fault_count, selectors);
     if (is_possible) {
         struct run *again = run_execute(
             &fresh,
             &(struct run_options){.tie_salt = run->options.tie_salt, .skips_claims = true, .catches_assertions = true});
-        use(context, again);
+        is_possible = !again->was_stopped;
+        if (is_possible) {
+            use(context, again);
+        }
         run_free(again);
         crash_about(run->cluster);
     }

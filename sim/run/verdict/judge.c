@@ -13,6 +13,7 @@
 #include "sim/measure/cut_off.h"
 #include "sim/run/bounds/final_invariants.h"
 #include "sim/run/pacelc.h"
+#include "sim/run/script/review.h"
 #include "sim/run/verdict/claims.h"
 #include "sim/run/verdict/covered_loss.h"
 #include "sim/run/verdict/cut_off_doubt.h"
@@ -722,6 +723,8 @@ static void judge_expectations(struct run *run) {
             judge_label(run, judged);
         } else if (expectation->kind == EXPECT_SOMETIMES) {
             judge_sometimes(run, judged);
+        } else if (expectation->kind == EXPECT_LINES) {
+            script_judge_lines(run, judged);
         } else {
             judge_fault(run, judged);
         }

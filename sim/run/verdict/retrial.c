@@ -1,5 +1,6 @@
 #include "sim/run/verdict/retrial.h"
 
+#include "sim/base/interrupt.h"
 #include "sim/base/range.h"
 #include "sim/base/room.h"
 #include "sim/run/crash.h"
@@ -28,7 +29,7 @@ static bool is_within_budget(void *context, const struct run_progress *progress)
 
 bool retrial_measure(struct retrials *retrials, const struct scenario *scenario, uint64_t seed,
                      const struct run_symptom *symptom, double *amount) {
-    if (retrials->events_left == 0 || !range_can_spare(room_for_run())) {
+    if (retrials->events_left == 0 || interrupt_is_asked() || !range_can_spare(room_for_run())) {
         return false;
     }
     struct scenario tried = *scenario;

@@ -61,7 +61,8 @@ static void add_window(const struct expectation *expectation, struct text *out) 
 }
 
 static const char *verb_of(const struct expectation *expectation) {
-    if (expectation->kind == EXPECT_METRIC || expectation->kind == EXPECT_SOMETIMES) {
+    if (expectation->kind == EXPECT_METRIC || expectation->kind == EXPECT_SOMETIMES ||
+        expectation->kind == EXPECT_LINES) {
         return "";
     }
     if (expectation->kind == EXPECT_FAULT) {

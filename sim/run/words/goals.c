@@ -89,6 +89,8 @@ struct phrase goal_words(const struct scenario *scenario, const struct expectati
     case EXPECT_PACELC:
         return strchr(goal->subject, '/') != NULL ? label_words(goal->subject)
                                                   : phrase_of("it behaves as %s", goal->subject);
+    case EXPECT_LINES:
+        return phrase_of("the steps have the expected words");
     case EXPECT_SOMETIMES:
         break;
     }
@@ -150,6 +152,8 @@ static struct goal_line line_of(const struct run *run, const struct run_expectat
         reached = check_missed_words(run, violated, goal_text_of_check(run, violated));
     } else if (goal->kind == EXPECT_METRIC && !judged->has_value) {
         reached = phrase_of("nothing to measure");
+    } else if (goal->kind == EXPECT_LINES) {
+        reached = phrase_of("%s", judged->detail);
     } else if (judged->verdict == VERDICT_INCONCLUSIVE) {
         reached = phrase_of("this run does not tell");
     }

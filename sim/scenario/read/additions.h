@@ -17,8 +17,16 @@ enum reading_kind {
     READING_AIM,       /* `fault`; the item is its "after" */
     READING_CHECK,     /* `expectation` */
     READING_METRIC,    /* `expectation` */
+    READING_ENDPOINT,  /* `endpoint`, of a request in a script; there is no item */
     READING_CHALLENGE, /* after everything else */
     READING_WARNINGS   /* `warnings`, for a scenario without problems */
+};
+
+struct reading_endpoint {
+    node_id node; /* that gets the request */
+    const char *name;
+    uint16_t number;    /* the result, as in struct request; 0: the request can reach no such endpoint */
+    struct text *known; /* gets the names of those that it can reach */
 };
 
 struct reading_step {
@@ -31,6 +39,7 @@ struct reading_step {
         struct workload_config *workload;
         struct fault_config *fault;
         struct expectation *expectation;
+        struct reading_endpoint *endpoint;
         struct text *warnings;
     };
 };

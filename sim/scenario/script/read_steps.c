@@ -5,6 +5,7 @@
 #include "sim/load/workload_kind.h"
 #include "sim/machine/manual/manual.h"
 #include "sim/machine/operation.h"
+#include "sim/scenario/read/additions.h"
 #include "sim/scenario/script/script.h"
 
 #include <errno.h>
@@ -144,7 +145,7 @@ static bool read_option_number(const struct step_line *line, enum script_option 
 
 /* Reads the rest of the line. `allowed` has a bit for each option. */
 static bool take_options(struct step_line *line, uint32_t allowed, struct script_step *step) {
-    const bool takes_words = (allowed >> SCRIPT_NTH & 1) != 0;
+    const bool takes_words = step->from != NODE_NONE;
     while (take_word(line)[0] != '\0') {
         const size_t length = strcspn(line->word, "="), rest = strlen(line->word_at);
         if (takes_words && line->word[0] == '{' && rest > 2 && line->word_at[rest - 1] == '}') {
@@ -175,19 +176,16 @@ static bool take_options(struct step_line *line, uint32_t allowed, struct script
 
 /* ---- Transactions ---- */
 
-static uint32_t client_of_step(const struct script_step *step) {
-    return (uint32_t)script_option_or(step, SCRIPT_CLIENT, 1) - 1;
-}
-
 /* Reads "write key=5". The line ends where the part does. */
 static bool take_part(struct step_line *line, const struct workload_description *workload,
                       struct operation_part *part) {
     struct text known = {0};
+    const uint32_t kinds = workload->operations | (workload->family == FAMILY_MESSAGES ? 1u << OP_ACKNOWLEDGE : 0);
     bool is_known = false;
     take_word(line);
     for (enum operation_kind kind = 0; kind < OPERATION_COUNT; kind++) {
-        if ((workload->operations >> kind & 1) != 0) {
-            const bool is_last = workload->operations >> kind == 1;
+        if ((kinds >> kind & 1) != 0) {
+            const bool is_last = kinds >> kind == 1;
             text_add(&known, "%s%s", known.length == 0 ? "" : is_last ? " or " : ", ", operation_name(kind));
             part->kind = text_is_same(operation_name(kind), line->word) ? kind : part->kind;
             is_known = is_known || text_is_same(operation_name(kind), line->word);
@@ -197,9 +195,9 @@ static bool take_part(struct step_line *line, const struct workload_description 
         refuse_word(line, "a part of a transaction on %s: %s", workload->name, known.bytes);
     }
     text_free(&known);
-    struct script_step options = {0};
-    if (!is_known ||
-        !take_options(line, 1u << SCRIPT_KEY | (part->kind == OP_LOWER ? 1u << SCRIPT_EXPECTED : 0), &options)) {
+    struct script_step options = {.from = NODE_NONE};
+    const uint32_t of_kind = part->kind == OP_LOWER || part->kind == OP_SEND ? 1u << SCRIPT_EXPECTED : 0;
+    if (!is_known || !take_options(line, part->kind == OP_ACKNOWLEDGE ? 0 : 1u << SCRIPT_KEY | of_kind, &options)) {
         return false;
     }
     part->key = script_option_or(&options, SCRIPT_KEY, 0);
@@ -223,8 +221,8 @@ static bool take_transaction(struct step_line *line, const struct step_line *ope
                       step)) {
         return false;
     }
-    const struct workload_config *workload = script_transactions_of(line->reader->scenario, client_of_step(step));
-    if (workload == NULL) {
+    const struct workload_config *workload = script_workload_of(line->reader->scenario, script_client_of(step));
+    if (!workload_has_transactions(workload) && !workload_has_messages(workload)) {
         return refuse_word(operation,
                            "another operation, or a client of transactions, as after \"set workload.kind=rows\"");
     }
@@ -260,6 +258,25 @@ static bool take_message_step(struct step_line *line, struct script_step *step) 
     return take_message_type(line, step) && take_options(line, 1u << SCRIPT_NTH, step);
 }
 
+/* Only services, and the systems in front of them, have endpoints. */
+static bool take_endpoint(struct step_line *line, struct script_step *step) {
+    struct step_line named = *line;
+    struct text known = {0};
+    struct reading_endpoint endpoint = {
+        .node = step->node, .name = has_name_next(line) ? take_word(&named) : "", .known = &known};
+    read_added(line->reader, &(struct reading_step){.kind = READING_ENDPOINT, .endpoint = &endpoint});
+    step->endpoint = endpoint.number;
+    const bool is_good = known.length == 0 || step->endpoint != 0;
+    if (!is_good) {
+        take_word(line);
+        refuse_word(line, "an endpoint: %s", known.bytes);
+    } else if (step->endpoint != 0) {
+        *line = named;
+    }
+    text_free(&known);
+    return is_good;
+}
+
 static bool take_request(struct step_line *line, struct script_step *step) {
     const struct scenario *scenario = line->reader->scenario;
     const struct step_line operation = *line;
@@ -280,14 +297,13 @@ static bool take_request(struct step_line *line, struct script_step *step) {
     if (step->operation == OP_TRANSACTION) {
         return take_transaction(line, &operation, step);
     }
-    if (step->operation == OP_ACKNOWLEDGE) {
-        return refuse_word(&operation, "another operation, because a script cannot state the parts of this one");
-    }
-    if (!take_options(line, (1u << SCRIPT_NTH) - 1, step)) {
+    const uint32_t usual = (1u << SCRIPT_NTH) - 1, of_acknowledge = (usual & ~(1u << SCRIPT_VALUE)) | 1u << SCRIPT_NTH;
+    if ((step->operation == OP_REQUEST && !take_endpoint(line, step)) ||
+        !take_options(line, step->operation == OP_ACKNOWLEDGE ? of_acknowledge : usual, step)) {
         return false;
     }
     /* The checks of transactions would not see it, and would accuse the next one that does. */
-    return script_transactions_of(scenario, client_of_step(step)) == NULL ||
+    return !workload_has_transactions(script_workload_of(scenario, script_client_of(step))) ||
            refuse_word(&operation, "a transaction, such as {write key=1}, because its client sends only those");
 }
 
@@ -317,20 +333,36 @@ static bool take_operator_step(struct step_line *line, struct script_step *step)
     return take_options(line, 0, step);
 }
 
-static bool take_expectation(struct step_line *line, struct script_step *step, const struct script_step *before) {
+/* What the lines so far mean for an expected or denied line. */
+struct earlier_lines {
+    const struct script_step *step; /* the last one that is played; NULL: the start */
+    node_id node;                   /* of the last line with ">" and a node after it; NODE_NONE: there is none */
+};
+
+static bool take_expectation(struct step_line *line, struct script_step *step, struct earlier_lines *earlier) {
+    const enum script_kind after = earlier->step != NULL ? earlier->step->kind : SCRIPT_SETTLE;
     step->kind = SCRIPT_EXPECT;
     step->is_denied = line->rest[0] == '!';
-    line->rest++;
-    if (strncmp(line->rest, "  ", 2) != 0) {
-        if (!take_node(line, &step->node)) {
-            return false;
-        }
-    } else if (before == NULL || before->kind != SCRIPT_EXPECT) {
+    if (after == SCRIPT_CUT || after == SCRIPT_HEAL || after == SCRIPT_STALL) {
         take_word(line);
-        return refuse_word(line, "a node after one space, because no line before this one names a step");
+        return refuse_word(line, "a step, because no node does anything in \"%s\"", script_kind_word(after));
     }
+    line->rest++;
+    step->is_indented = strncmp(line->rest, "  ", 2) == 0;
+    step->node = earlier->node;
+    if (!step->is_indented && !take_node(line, &step->node)) {
+        return false;
+    }
+    earlier->node = step->is_denied ? earlier->node : step->node;
     if (take_word(line)[0] == '\0') {
         return refuse_word(line, "words of a transcript");
+    }
+    const bool begins_like_step = strchr(line->word, '/') != NULL && strncmp(line->rest, "  ", 2) == 0;
+    if (step->is_indented && begins_like_step) {
+        return refuse_word(line, "only one space before a node");
+    }
+    if (step->node == NODE_NONE) {
+        return refuse_word(line, "a node after one space, because no line with \">\" before this one names a step");
     }
     step->words = line->word_at;
     return true;
@@ -421,7 +453,7 @@ static void make_network_certain(const struct scenario *scenario) {
 }
 
 static void read_step(struct reader *reader, const cJSON *item, struct script_step *step,
-                      const struct script_step *before) {
+                      struct earlier_lines *earlier) {
     *step = (struct script_step){.node = NODE_NONE, .from = NODE_NONE};
     if (!cJSON_IsString(item) || strlen(item->valuestring) > MOST_STEP_BYTES) {
         reader_fail_expected(reader, item, "a line of a script, with at most 2000 bytes");
@@ -431,10 +463,29 @@ static void read_step(struct reader *reader, const cJSON *item, struct script_st
     step->text = line.text = line.rest = arena_text(reader->arena, item->valuestring);
     step->line = line.place.line;
     if (line.text[0] == '>' || line.text[0] == '!') {
-        take_expectation(&line, step, before);
-    } else {
-        take_step(&line, step);
+        take_expectation(&line, step, earlier);
+    } else if (take_step(&line, step) && step->kind != SCRIPT_SKIP) {
+        *earlier = (struct earlier_lines){step, NODE_NONE};
     }
+}
+
+/* So that every command judges them, as it judges the scenario's other expectations. */
+static void expect_lines(struct reader *reader, const struct script *script) {
+    struct scenario *scenario = reader->scenario;
+    const struct script_step *first = script->steps, *end = first + script->count;
+    while (first < end && first->kind != SCRIPT_EXPECT) {
+        first++;
+    }
+    if (first == end) {
+        return;
+    }
+    struct expectation *all = reader_alloc(reader, scenario->expectation_count + 1, sizeof *all);
+    for (uint32_t i = 0; i < scenario->expectation_count; i++) {
+        all[i] = scenario->expectations[i];
+    }
+    all[scenario->expectation_count++] =
+        (struct expectation){.kind = EXPECT_LINES, .subject = "expected lines", .line = first->line, .column = 1};
+    scenario->expectations = all;
 }
 
 void read_steps(struct reader *reader, const cJSON *root) {
@@ -451,13 +502,14 @@ void read_steps(struct reader *reader, const cJSON *root) {
     } else if (count != UINT32_MAX) {
         struct script *script = reader_alloc(reader, 1, sizeof *script);
         struct script_step *steps = reader_alloc(reader, count, sizeof *steps);
+        struct earlier_lines earlier = {NULL, NODE_NONE};
         cJSON_ArrayForEach(item, lines) {
-            read_step(reader, item, &steps[script->count], script->count > 0 ? &steps[script->count - 1] : NULL);
-            script->count++;
+            read_step(reader, item, &steps[script->count++], &earlier);
         }
         script->steps = steps;
         scenario->script = script;
         make_network_certain(scenario);
+        expect_lines(reader, script);
     }
     reader_leave(reader, mark);
 }

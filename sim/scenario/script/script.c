@@ -1,7 +1,6 @@
 #include "sim/scenario/script/script.h"
 
 #include "sim/base/units.h"
-#include "sim/load/workload_kind.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -52,15 +51,12 @@ const char *script_kind_word(enum script_kind kind) {
     return kind_words[kind] != NULL ? kind_words[kind] : fault_kind_name(script_fault_of(kind));
 }
 
-const struct workload_config *script_transactions_of(const struct scenario *scenario, uint32_t client) {
-    const node_id id = scenario->node_count + client;
-    for (uint32_t i = 0; i < scenario->workload_count; i++) {
-        const struct workload_config *it = &scenario->workloads[i];
-        if (id >= it->first_client && id < it->first_client + it->clients) {
-            return workload_kinds[it->kind].family == FAMILY_TRANSACTIONS ? it : NULL;
-        }
+const struct workload_config *script_workload_of(const struct scenario *scenario, uint32_t client) {
+    const struct workload_config *it = scenario->workloads;
+    while (scenario->node_count + client >= it->first_client + workload_endpoints(it)) {
+        it++;
     }
-    return NULL;
+    return it;
 }
 
 bool script_is_path(const char *path) {

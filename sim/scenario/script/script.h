@@ -66,9 +66,11 @@ struct script_step {
     uint64_t targets;                      /* of an operator's request: a bit for each node of the system */
     const struct operation_part *parts;    /* of a transaction; the player chooses the values that it writes */
     uint32_t part_count;
-    sim_time span;    /* of SCRIPT_RUN */
-    bool is_denied;   /* an expectation with "!". Its node is NODE_NONE if it is indented */
-    const char *text; /* the line as written, without its comment; NULL: a search has made it */
+    uint16_t endpoint; /* of a request, as in struct request */
+    sim_time span;     /* of SCRIPT_RUN */
+    bool is_denied;    /* an expectation with "!" */
+    bool is_indented;  /* an expectation about the step that an earlier line has named. It has the node of that line */
+    const char *text;  /* the line as written, without its comment; NULL: a search has made it */
     uint32_t line;
 };
 
@@ -88,6 +90,10 @@ static inline void script_give(struct script_step *step, enum script_option opti
     step->options[option] = value;
 }
 
+static inline uint32_t script_client_of(const struct script_step *step) { /* from 0 */
+    return (uint32_t)script_option_or(step, SCRIPT_CLIENT, 1) - 1;
+}
+
 /* Also a restart, and a request of an operator. */
 static inline bool script_is_fault(const struct script_step *step) {
     return step->kind >= SCRIPT_KILL && step->kind <= SCRIPT_LEARNER_ADD;
@@ -98,8 +104,7 @@ static inline bool script_is_of_operator(const struct script_step *step) {
 }
 
 enum fault_kind script_fault_of(enum script_kind kind); /* FAULT_KIND_COUNT: the step is no fault of a scenario */
-/* The workload whose transactions this client sends, counted from 0; NULL: it sends none. */
-const struct workload_config *script_transactions_of(const struct scenario *scenario, uint32_t client);
+const struct workload_config *script_workload_of(const struct scenario *scenario, uint32_t client); /* from 0 */
 
 bool script_is_path(const char *path); /* by its ending */
 /* "2" for a node of the first system, and "lines/1" for another one. */

@@ -1,5 +1,6 @@
 #include "sim/scenario/script/script_file.h"
 
+#include "sim/load/workload_kind.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/script/script.h"
 
@@ -188,35 +189,72 @@ static bool apply_head_line(struct source *source, const struct script_line *lin
     return nodes != NULL || param != NULL || set != NULL || check != NULL;
 }
 
-/* With "model", there are clients only if a step needs them: not every model takes requests. */
-static void add_clients(struct source *source) {
-    const struct script_file *script = source->script;
-    const char *kind = NULL;
+static bool sets_workloads(const struct script_file *script) {
     for (const struct script_line *it = script->lines + 2; it < script->lines + script->count; it++) {
-        for (int operation = 0; operation < OP_KIND_COUNT; operation++) {
-            if (rest_after(it, operation_name((enum operation_kind)operation)) != NULL) {
-                kind = operation == OP_REQUEST ? "requests" : "kv";
-            }
-        }
-        if (rest_after(it, operation_name(OP_TRANSACTION)) != NULL) {
-            kind = "rows";
-            break;
+        const char *setting = rest_after(it, "set");
+        if (setting != NULL && strncmp(setting, "workloads", strlen("workloads")) == 0) {
+            return true;
         }
     }
-    if (kind != NULL) {
-        apply_at_line(source, &script->lines[1],
-                      arena_format(&source->arena, "workload={\"kind\": \"%s\", \"clients\": 8}", kind));
+    return false;
+}
+
+static uint32_t operations_of_lines(const struct script_file *script) {
+    uint32_t operations = 0;
+    for (const struct script_line *it = script->lines + 2; it < script->lines + script->count; it++) {
+        for (enum operation_kind kind = 0; kind < OPERATION_COUNT; kind++) {
+            operations |= operation_name(kind) != NULL && rest_after(it, operation_name(kind)) != NULL ? 1u << kind : 0;
+        }
+    }
+    return operations;
+}
+
+/* How well a kind of workload suits the operations of a script; 0: the model cannot serve its usual mix. */
+static int rank_workload(enum workload_kind kind, const struct model *model, uint32_t used) {
+    const struct workload_description *row = &workload_kinds[kind];
+    uint32_t needed = row->needs, own = row->operations | row->needs;
+    for (uint32_t i = 0; i < MIX_MOST && row->mix[i].share > 0; i++) {
+        needed |= 1u << row->mix[i].kind;
+    }
+    if ((needed & ~model->operations) != 0 || kind == WORKLOAD_APPEND || kind == WORKLOAD_API) {
+        return 0;
+    }
+    if (row->family == FAMILY_MESSAGES) {
+        return row->takes_batches == model->has_offsets ? 2 : 0;
+    }
+    if (row->family == FAMILY_TRANSACTIONS) {
+        return (used >> OP_TRANSACTION & 1) != 0 ? 3 : 0;
+    }
+    return (own & used) != 0 ? 2 : 1;
+}
+
+/* With "model", there are clients only if a step needs them: not every model takes requests. */
+static void add_clients(struct source *source, const struct model_list *models) {
+    const struct script_file *script = source->script;
+    const uint32_t used = operations_of_lines(script);
+    enum workload_kind best = WORKLOAD_KV;
+    for (uint32_t i = 0; i < models->count; i++) {
+        const struct model *model = models->models[i];
+        const bool is_named = text_is_same(model->name, rest_after(&script->lines[1], "model"));
+        for (enum workload_kind kind = 0; is_named && kind < WORKLOAD_KIND_COUNT; kind++) {
+            best = rank_workload(kind, model, used) > rank_workload(best, model, used) ? kind : best;
+        }
+    }
+    if (used != 0 && !sets_workloads(script)) {
+        apply_at_line(
+            source, &script->lines[1],
+            arena_format(&source->arena, "workload={\"kind\": \"%s\", \"clients\": 8}", workload_kinds[best].name));
     }
 }
 
-bool script_file_apply(struct source *source) {
+bool script_file_apply(struct source *source, const struct model_list *models) {
     const struct script_file *script = source->script;
     derive_drop(source->tree, KEY_EXPERIMENT | KEY_MEASUREMENT | KEY_LOAD_START);
     cJSON_DeleteItemFromObjectCaseSensitive(source->tree, "title");
     apply_at_line(source, &script->lines[1], "duration=1h");
     apply_at_line(source, &script->lines[1], "warmup=0s");
     if (rest_after(&script->lines[1], "model") != NULL) {
-        add_clients(source);
+        add_clients(source, models);
     }
     uint32_t next = script->next;
     while (next < script->count && apply_head_line(source, &script->lines[next])) {

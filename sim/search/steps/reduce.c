@@ -2,6 +2,7 @@
 
 #include "sim/check/checks.h"
 #include "sim/format/json.h"
+#include "sim/host/stop.h"
 #include "sim/search/steps/reduction.h"
 
 #include <stdio.h>
@@ -29,11 +30,10 @@ static bool replay_candidate(struct reduction *reduction, bool takes_others, uin
         reduction->taken = before;
     }
     reduction->replays++;
-    if (reduction->replays >= options->most_replays ||
-        (options->progress != NULL &&
-         !options->progress(options->context, reduction->replays, reduction->best.count))) {
-        reduction->is_over = true;
+    if (options->progress != NULL) {
+        options->progress(reduction->replays, reduction->best.count);
     }
+    reduction->is_over = reduction->replays >= options->most_replays || stop_signal() != 0;
     return fails;
 }
 
@@ -50,7 +50,9 @@ static bool file_fails(const struct reduction *reduction, const struct text *fil
     if (scenario == NULL) {
         return false;
     }
-    struct run *run = run_execute(scenario, &(struct run_options){.catches_assertions = true});
+    struct run *run = run_prepare(scenario, &(struct run_options){.catches_assertions = true});
+    run_advance(run, scenario->duration, UINT64_MAX); /* even after an interruption */
+    run_conclude(run);
     const bool fails = replay_find_violated(run, reduction->check) != NULL;
     run_free(run);
     scenario_free(scenario);
@@ -94,7 +96,9 @@ static enum reduce_outcome reduce_steps(struct reduction *reduction, const struc
     if (!reduction_drop_times(reduction)) {
         return REDUCE_NEEDS_TIMES;
     }
-    reduction_tidy(reduction);
+    if (stop_signal() == 0) {
+        reduction_tidy(reduction);
+    }
     return write_script_file(reduction, out) ? REDUCE_WRITTEN : REDUCE_NOT_REPLAYED;
 }
 
@@ -114,7 +118,7 @@ struct reduce_result reduce_trace(const struct scenario *scenario, const struct 
     result.outcome = reduce_steps(&reduction, trace, &result.script);
     result.after = reduction.best.count;
     result.replays = reduction.replays;
-    result.ran_out = reduction.is_over;
+    result.ran_out = reduction.is_over || stop_signal() != 0;
     replay_free(reduction.replay);
     cJSON_Delete(reduction.tree);
     free(reduction.best.steps);
@@ -131,6 +135,21 @@ struct traced_run {
 static void watch_traced_run(void *context, struct run *run) {
     struct traced_run *traced = context;
     traced->tracer = step_tracer_new(run, &traced->trace);
+}
+
+static bool is_not_stopped(void *context, const struct run_progress *progress) {
+    (void)context, (void)progress;
+    return stop_signal() == 0;
+}
+
+/* Removing steps would change what such a line is about. */
+static const struct run_expectation *find_unmet_lines(const struct run *run) {
+    for (const struct run_expectation *it = run->expectations; it < run->expectations + run->expectation_count; it++) {
+        if (it->expectation->kind == EXPECT_LINES && it->verdict == VERDICT_VIOLATED) {
+            return it;
+        }
+    }
+    return NULL;
 }
 
 static bool is_of_safety(const struct run_check *violated) {
@@ -157,11 +176,19 @@ struct reduce_result reduce_failure(const struct scenario *scenario, const struc
     struct run *run = run_execute(scenario, &(struct run_options){.stop_at_violation = true,
                                                                   .catches_assertions = true,
                                                                   .watch = watch_traced_run,
-                                                                  .watch_context = &traced});
+                                                                  .watch_context = &traced,
+                                                                  .progress = is_not_stopped});
     const struct run_check *violated = violation_of_safety(run);
     struct reduce_result result = {.outcome = run->verdict == VERDICT_VIOLATED ? REDUCE_NOT_SAFETY : REDUCE_NO_FAILURE};
     snprintf(result.check, sizeof result.check, "%s", violated != NULL ? violated->name : "");
-    if (result.check[0] != '\0') {
+    if (run->was_stopped) {
+        result.outcome = violated != NULL ? REDUCE_NOT_REPLAYED : REDUCE_UNKNOWN;
+        result.ran_out = true;
+    } else if (violated == NULL && find_unmet_lines(run) != NULL) {
+        result.outcome = REDUCE_UNMET_LINE;
+        snprintf(result.check, sizeof result.check, "%s", find_unmet_lines(run)->expectation->subject);
+        text_add(&result.script, "%s", find_unmet_lines(run)->detail);
+    } else if (violated != NULL) {
         const struct reduce_result named = result;
         result = reduce_trace(scenario, &traced.trace, named.check, options);
     }

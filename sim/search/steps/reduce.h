@@ -12,6 +12,8 @@
 enum reduce_outcome {
     REDUCE_WRITTEN,
     REDUCE_NO_FAILURE,
+    REDUCE_UNKNOWN,     /* the first run was stopped */
+    REDUCE_UNMET_LINE,  /* a script fails only by an expected or denied line */
     REDUCE_NOT_SAFETY,  /* no check of safety fails, but something that is about time or about the end of the run */
     REDUCE_NEEDS_TIMES, /* the steps fail only at their original times */
     REDUCE_NOT_REPLAYED /* not even then */
@@ -19,19 +21,19 @@ enum reduce_outcome {
 
 struct reduce_options {
     uint64_t most_replays;
-    bool (*progress)(void *context, uint64_t replays, uint32_t steps); /* false stops it; NULL: no callback */
-    void *context;
+    void (*progress)(uint64_t replays, uint32_t steps); /* NULL: no callback */
 };
 
 struct reduce_result {
     enum reduce_outcome outcome;
     char check[64];
-    struct text script;     /* the file, with REDUCE_WRITTEN; free with text_free */
+    struct text script;     /* the file, with REDUCE_WRITTEN; or the unmet line. Free it with text_free */
     uint32_t before, after; /* steps */
     uint64_t replays;
     bool ran_out; /* of replays, or it was stopped */
 };
 
+/* Both end early if the work is stopped (sim/host/stop.h). They then give a script only if it is short already. */
 struct reduce_result reduce_failure(const struct scenario *scenario, const struct reduce_options *options);
 /* The same for steps that violate `check` in this scenario. */
 struct reduce_result reduce_trace(const struct scenario *scenario, const struct step_trace *trace, const char *check,

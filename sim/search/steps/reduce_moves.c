@@ -1,5 +1,6 @@
 /* The changes that are tried on a failing list of steps. */
 #include "sim/format/json.h"
+#include "sim/host/stop.h"
 #include "sim/search/steps/reduction.h"
 
 enum { MOST_FOR_PAIRS = 70, MOST_FOR_DETAILS = 200 }; /* steps; longer lists are not worth these attempts */
@@ -9,9 +10,11 @@ static bool try_shorter(struct reduction *reduction) {
            reduction_try(reduction, reduction->best.count - 1);
 }
 
-/* A change that removes no step. It counts for the result even if the replays have run out. */
+/* A change that removes no step. It counts for the result even if the replays have run out, but it must not delay a
+ * stop. */
 static bool try_plainer(struct reduction *reduction) {
-    return reduction_try(reduction, reduction->best.count);
+    return (stop_signal() == 0 || reduction->best.count <= MOST_FOR_DETAILS) &&
+           reduction_try(reduction, reduction->best.count);
 }
 
 /* ---- Steps by their place ---- */
@@ -53,6 +56,9 @@ struct step_filter {
 };
 
 static bool try_filter(struct reduction *reduction, const struct step_filter *filter) {
+    if (reduction->is_over) {
+        return false;
+    }
     reduction->candidate.count = 0;
     for (uint32_t i = 0; i < reduction->best.count; i++) {
         const struct traced_step *it = &reduction->best.steps[i];

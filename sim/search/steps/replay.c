@@ -4,6 +4,7 @@
 #include "sim/base/visible.h"
 #include "sim/check/checks.h"
 #include "sim/format/json.h"
+#include "sim/host/stop.h"
 #include "sim/machine/inspect/step_watcher.h"
 #include "sim/run/script/pending.h"
 #include "sim/run/script/player.h"
@@ -12,6 +13,7 @@
 
 #include <stdlib.h>
 
+enum { STEPS_BETWEEN_LOOKS = 2048 }; /* so a short replay always ends */
 enum { MOST_COMPARED = 300 /* messages, from the newest one back */, MOST_COMMENT_BYTES = 100 };
 #define SHORT_DELAY "10us"
 
@@ -30,6 +32,7 @@ struct step_replay {
     struct pending_items pending;
     struct replayed_step *steps;
     uint32_t count, capacity;
+    uint32_t *places, place_capacity; /* by id: the step's index in `steps`, if that has this id */
 };
 
 /* ---- The scenario ---- */
@@ -119,6 +122,7 @@ void replay_free(struct step_replay *replay) {
         scenario_free(replay->scenario);
         free(replay->pending.items);
         free(replay->steps);
+        free(replay->places);
         free(replay);
     }
 }
@@ -142,22 +146,48 @@ static uint64_t content_of_item(const struct step_replay *replay, const struct p
     return trace_content(replay->run->cluster, event_packet(&item->event));
 }
 
-/* Returns its index among the pending ones; their count: there is none. */
+/* The sequences that the step with this id has given to events; an empty range: it was not taken. */
+static void sequences_of_step(const struct step_replay *replay, uint32_t id, uint64_t *from, uint64_t *until) {
+    const uint32_t place = id < replay->place_capacity ? replay->places[id] : UINT32_MAX;
+    const bool was_taken = place < replay->count && replay->steps[place].id == id;
+    const uint32_t next = was_taken ? place + 1 : 0;
+    *from = was_taken ? replay->steps[place].sequence : 0;
+    *until = !was_taken && id != 1 ? 0 : next < replay->count ? replay->steps[next].sequence : UINT64_MAX;
+}
+
+/* `nth` counts from 1. */
+static struct pending_item nth_message(const struct step_replay *replay, struct script_step step, uint32_t nth) {
+    struct pending_item item = {0};
+    script_give(&step, SCRIPT_NTH, nth);
+    pending_find_named(script_player_pending(replay->run->player), &step, &item);
+    return item;
+}
+
+static bool has_content(const struct step_replay *replay, const struct traced_step *wanted, uint32_t nth) {
+    const struct pending_item item = nth_message(replay, wanted->step, nth);
+    return content_of_item(replay, &item) == wanted->content;
+}
+
+/* Returns its nth=; 0: there is none. */
 static uint32_t match_message(const struct step_replay *replay, const struct traced_step *wanted, bool takes_others) {
-    const struct pending_items *pending = &replay->pending;
-    uint32_t found = pending->count;
-    for (uint32_t i = 0; i < pending->count && wanted->origin != 0; i++) {
-        if (origin_of_item(replay, &pending->items[i]) == wanted->origin &&
-            (found == pending->count || content_of_item(replay, &pending->items[i]) == wanted->content)) {
-            found = i;
+    struct pending_index *pending = script_player_pending(replay->run->player);
+    uint64_t from, until;
+    sequences_of_step(replay, wanted->origin, &from, &until);
+    const uint32_t first = pending_count_before(pending, &wanted->step, from) + 1;
+    uint32_t nth = pending_count_before(pending, &wanted->step, until);
+    if (nth >= first) {
+        while (nth > first && !has_content(replay, wanted, nth)) {
+            nth--;
+        }
+        return nth;
+    }
+    const uint32_t count = pending_count_before(pending, &wanted->step, UINT64_MAX);
+    for (nth = count; nth > 0 && count - nth < MOST_COMPARED; nth--) {
+        if (has_content(replay, wanted, nth)) {
+            return nth;
         }
     }
-    for (uint32_t back = 1; found == pending->count && back <= pending->count && back <= MOST_COMPARED; back++) {
-        if (content_of_item(replay, &pending->items[pending->count - back]) == wanted->content) {
-            found = pending->count - back;
-        }
-    }
-    return found == pending->count && takes_others && found > 0 ? found - 1 : found;
+    return takes_others ? count : 0;
 }
 
 static uint32_t rank_of_entry(const struct step_replay *replay, uint32_t index) {
@@ -189,27 +219,32 @@ static uint32_t match_entry(const struct step_replay *replay, const struct trace
 /* Fills in `step` for the player, and tells `traced` what it now stands for. False: it is not possible. */
 static bool bind_step(struct step_replay *replay, const struct replay_order *order, struct traced_step *traced,
                       struct script_step *step) {
-    const bool is_message = traced->step.from != NODE_NONE;
     *step = traced->step;
-    if (!is_message && (step->kind != SCRIPT_TIMEOUT || !script_has(step, SCRIPT_KEY))) {
+    if (step->from != NODE_NONE) {
+        const uint32_t nth = match_message(replay, traced, order->takes_others);
+        if (nth == 0) {
+            return false;
+        }
+        const struct pending_item item = nth_message(replay, *step, nth);
+        traced->origin = origin_of_item(replay, &item);
+        traced->content = content_of_item(replay, &item);
+        if (nth > 1) {
+            script_give(step, SCRIPT_NTH, nth);
+        }
+        return true;
+    }
+    if (step->kind != SCRIPT_TIMEOUT || !script_has(step, SCRIPT_KEY)) {
         return true;
     }
     step->given = 0;
-    pending_list(replay->run, step, &replay->pending);
-    const bool takes_others = order->takes_others;
-    const uint32_t index =
-        is_message ? match_message(replay, traced, takes_others) : match_entry(replay, traced, takes_others);
+    pending_list(script_player_pending(replay->run->player), step, &replay->pending);
+    const uint32_t index = match_entry(replay, traced, order->takes_others);
     if (index == replay->pending.count) {
         return false;
     }
     const struct pending_item *item = &replay->pending.items[index];
     traced->origin = origin_of_item(replay, item);
-    if (is_message) {
-        traced->content = content_of_item(replay, item);
-        if (index > 0) {
-            script_give(step, SCRIPT_NTH, index + 1);
-        }
-    } else if (item->has_key) {
+    if (item->has_key) {
         traced->rank = rank_of_entry(replay, index);
         script_give(step, SCRIPT_KEY, item->key);
         traced->step = *step;
@@ -221,7 +256,8 @@ static bool bind_step(struct step_replay *replay, const struct replay_order *ord
 
 static void add_message_comment(const struct step_replay *replay, const struct script_step *step, struct text *out) {
     struct text words = {0};
-    pending_add_words(replay->run, &replay->pending.items[script_option_or(step, SCRIPT_NTH, 1) - 1], &words);
+    const struct pending_item item = nth_message(replay, *step, (uint32_t)script_option_or(step, SCRIPT_NTH, 1));
+    pending_add_words(replay->run, &item, &words);
     const char *fields = strchr(words.bytes, '{');
     if (fields != NULL && fields[1] != '}') {
         size_t length = strlen(fields);
@@ -231,6 +267,18 @@ static void add_message_comment(const struct step_replay *replay, const struct s
         text_add(out, "  # %.*s%s", (int)length, fields, is_long ? " ..." : "");
     }
     text_free(&words);
+}
+
+static void note_replayed(struct step_replay *replay, struct replayed_step step) {
+    if (step.id >= replay->place_capacity) {
+        const uint32_t before = replay->place_capacity;
+        replay->place_capacity = 2 * step.id;
+        replay->places = memory_resize(replay->places, replay->place_capacity, sizeof *replay->places);
+        memset(replay->places + before, 0, (replay->place_capacity - before) * sizeof *replay->places);
+    }
+    replay->places[step.id] = replay->count;
+    replay->steps = memory_reserve(replay->steps, replay->count, &replay->capacity, sizeof step);
+    replay->steps[replay->count++] = step;
 }
 
 static void replay_step(struct step_replay *replay, const struct replay_order *order, struct traced_step traced) {
@@ -254,8 +302,7 @@ static void replay_step(struct step_replay *replay, const struct replay_order *o
         outcome = script_player_take(run->player, &step);
     }
     if (outcome == STEP_TAKEN) {
-        replay->steps = memory_reserve(replay->steps, replay->count, &replay->capacity, sizeof taken);
-        replay->steps[replay->count++] = taken;
+        note_replayed(replay, taken);
         trace_add(order->taken, &traced);
     } else if (outcome != STEP_IMPOSSIBLE) {
         world_stop(run->world);
@@ -281,6 +328,9 @@ bool replay_fails(struct step_replay *replay, const struct replay_order *order) 
     run_restore(run, replay->start);
     replay->count = order->taken->count = 0;
     for (uint32_t i = 0; i < order->trace->count && !world_is_stopped(run->world); i++) {
+        if ((i + 1) % STEPS_BETWEEN_LOOKS == 0 && stop_signal() != 0) {
+            return false;
+        }
         replay_step(replay, order, order->trace->steps[i]);
     }
     world_stop(run->world);

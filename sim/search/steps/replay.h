@@ -24,6 +24,7 @@ struct replay_order {
     struct text *lines;       /* gets them as lines of a script; NULL: not needed */
     struct text *detail;      /* gets the violation's first line; NULL: not needed */
 };
+/* A long replay gives up, and returns false, if the work is stopped (sim/host/stop.h). */
 bool replay_fails(struct step_replay *replay, const struct replay_order *order);
 
 /* NULL: no check of this name is violated in the concluded run. */

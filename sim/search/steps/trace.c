@@ -58,7 +58,7 @@ static void trace_request(const struct step_tracer *tracer, node_id node, const 
     const uint32_t client = request->from - cluster_node_count(tracer->cluster);
     const bool has_parts = request->kind == OP_TRANSACTION;
     if (request->is_ping || request->kind == OP_ACKNOWLEDGE || request->sequence == 0 ||
-        has_parts != (script_transactions_of(tracer->scenario, client) != NULL)) {
+        has_parts != workload_has_transactions(script_workload_of(tracer->scenario, client))) {
         return;
     }
     struct script_step *step = &trace_at_node(tracer, SCRIPT_REQUEST, node)->step;

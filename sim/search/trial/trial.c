@@ -47,6 +47,7 @@ static bool is_answered(const struct run_expectation *one) {
         return one->verdict == VERDICT_HOLDS;
     case EXPECT_CHECK:
     case EXPECT_PACELC:
+    case EXPECT_LINES:
         return one->verdict != VERDICT_INCONCLUSIVE;
     default:
         return one->has_value;

@@ -131,6 +131,9 @@ static const char *const trace_formats[] = {"otlp", "otlp-lines", "perfetto", NU
 static const char *const trace_calls[] = {"critical", "all", NULL};
 static const char *const trace_clocks[] = {"true", "own", NULL};
 
+#define NO_WAITS "its requests wait for the next step, not for the system"
+#define NO_SCHEDULE "its faults have an order, but no schedule"
+
 static const struct option_row export_rows[] = {
     {ROW_FILE("--metrics", PATH_RESULT), .heading = "Monitoring",
      .help = "write what a monitoring system would scrape, as OpenMetrics text"},
@@ -146,8 +149,9 @@ static const struct option_row export_rows[] = {
     {.name = "--critical-path",
      .alias = "--where",
      .heading = "Where time goes",
+     .not_for_scripts = NO_WAITS,
      .help = "explain each median as round trips and waits, and show what the slowest 1% waited for"},
-    {ROW_FILE("--traces", PATH_RESULT),
+    {ROW_FILE("--traces", PATH_RESULT), .not_for_scripts = NO_WAITS,
      .help = "write traces of operations: OTLP JSON for Jaeger or Tempo; or trace events for ui.perfetto.dev, if the "
              "name contains \"perfetto\" or \"chrome\""},
     {.name = "--trace",
@@ -182,6 +186,7 @@ static const struct option_row export_rows[] = {
      .help = "true time, or each node's own clock, by which a span can end before it begins"},
     {.name = "--time-to-detect",
      .alias = "--seen",
+     .not_for_scripts = NO_SCHEDULE,
      .type = OPTION_DURATION,
      .value = "DURATION",
      .least = 1,
@@ -192,6 +197,7 @@ static const struct option_row export_rows[] = {
      .value = "FORMAT",
      .choices = staging_formats,
      .heading = "On a real system",
+     .not_for_scripts = NO_SCHEDULE,
      .excludes = "--json --verbose --metric --critical-path --time-to-detect",
      .help =
          "instead of the report, print the faults of this run, with their times and nodes, as a file for another tool"},

@@ -1,5 +1,6 @@
 #include "sim/ext/models/transaction/polygraph.h"
 
+#include "sim/base/interrupt.h"
 #include "sim/base/memory.h"
 #include "sim/ext/models/transaction/topology.h"
 
@@ -347,7 +348,7 @@ static enum polygraph_answer run_all(struct polygraph *polygraph, uint64_t max_s
         }
         if (fits) {
             place++;
-        } else if (++topology->steps > max_steps) {
+        } else if (++topology->steps > max_steps || interrupt_is_overdue()) {
             return POLYGRAPH_FULL;
         } else {
             topology->steps += place - topology->first_moved;

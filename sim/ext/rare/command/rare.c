@@ -324,7 +324,8 @@ static enum exit_status study_scenario(const struct invocation *line, struct stu
     study->first = option_seeds(line, "--seeds").first;
     study->count = option_seeds(line, "--seeds").last - study->first + 1;
     study->results = calloc(study->count, sizeof *study->results);
-    stop_watch_abruptly("stopped while planning, before the first seed; no file was changed\n");
+    stop_watch();
+    stop_abruptly("stopped while planning, before the first seed; no file was changed\n");
     study->plan = plan_for(study->scenario, line);
     stop_unwatch();
     study->seconds = computing_seconds() - started;

@@ -53,6 +53,8 @@ static bool read_for_services(struct reader *reader, const struct reading_step *
         read_subject(reader, step->item, check_find(step->expectation->subject), step->expectation);
     } else if (step->kind == READING_METRIC && reader->source->problems.count == 0) {
         step->expectation->is_vacuous = design_metric_is_vacuous(reader->scenario->design, step->expectation->subject);
+    } else if (step->kind == READING_ENDPOINT) {
+        read_scripted_endpoint(reader, step->endpoint);
     } else if (step->kind == READING_WARNINGS) {
         doubt_batches(reader, step->warnings);
     }

@@ -72,6 +72,8 @@ extern const struct object_type step_type, table_type;
 void read_services(struct reader *reader, const cJSON *systems);
 /* Reads the mix of a workload that calls endpoints; false if the workload has nothing to do with them. */
 bool read_api(struct reader *reader, const cJSON *item, struct workload_config *workload);
+struct reading_endpoint;
+void read_scripted_endpoint(struct reader *reader, struct reading_endpoint *endpoint);
 void read_tables(struct reader *reader, const cJSON *tables); /* NULL: none. Also checks the design as a whole */
 void read_subject(struct reader *reader, const cJSON *item, const struct check *check, struct expectation *expectation);
 

@@ -1,6 +1,8 @@
 /* The endpoints that a workload of the kind "api" calls. */
 #include "sim/ext/services/scenario/design_reader.h"
 
+#include "sim/scenario/read/additions.h"
+
 static void read_shares(struct design_reader *reading, const cJSON *mix, uint32_t target, double *shares) {
     static const struct field share_field = {.name = "", .type = FIELD_SHARE};
     struct reader *reader = reading->reader;
@@ -37,6 +39,22 @@ static uint32_t find_endpoints(const struct design_reader *reading, uint32_t tar
         }
     }
     return count;
+}
+
+void read_scripted_endpoint(struct reader *reader, struct reading_endpoint *endpoint) {
+    const struct design_reader *reading = reader->design;
+    if (reading == NULL) {
+        return;
+    }
+    const struct scenario *scenario = reader->scenario;
+    const bool *reached =
+        names_reached(reading, (uint32_t)(scenario_system_of(scenario, endpoint->node) - scenario->systems));
+    for (const struct handler *it = reading->handlers; it < reading->handlers + reading->design->handler_count; it++) {
+        if (reached[it->system] && it->endpoint != 0) {
+            text_add(endpoint->known, "%s%s", endpoint->known->length > 0 ? ", " : "", it->name);
+            endpoint->number = text_is_same(it->name, endpoint->name) ? it->endpoint : endpoint->number;
+        }
+    }
 }
 
 bool read_api(struct reader *reader, const cJSON *item, struct workload_config *workload) {
