@@ -447,6 +447,7 @@ scripts = [
   'command/steps/operations',
   'command/steps/options',
   'command/steps/wording',
+  'command/run/load_limit',
   'models/at_rest',
   'models/costs',
   'models/counters',

@@ -166,6 +166,20 @@ static sim_time integrate(const struct arrivals *arrivals, sim_time at, double w
     return SIM_NEVER;
 }
 
+double arrivals_expected(const struct arrivals *arrivals) {
+    const struct workload_config *workload = arrivals->workload;
+    if (workload->arrivals != ARRIVALS_POISSON && workload->arrivals != ARRIVALS_UNIFORM) {
+        return workload->trace_count;
+    }
+    const sim_time until = workload->until < arrivals->duration ? workload->until : arrivals->duration;
+    double area = 0;
+    for (sim_time at = workload->from, end; at < until; at = end) {
+        end = next_bend(arrivals, at) < until ? next_bend(arrivals, at) : until;
+        area += (arrivals_factor(arrivals, at) + arrivals_factor(arrivals, end - 1)) / 2 * (double)(end - at);
+    }
+    return workload->rate * area / 1e9;
+}
+
 /* Arrivals are evenly spaced over the whole workload, closer together where the rate is higher. They go to the clients
  * in rotation. */
 static sim_time next_uniform(const struct arrivals *arrivals, uint32_t client, sim_time before, uint64_t *number) {

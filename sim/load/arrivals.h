@@ -26,6 +26,9 @@ struct arrivals arrivals_prepare(struct arena *arena, const struct workload_conf
 /* The factor that multiplies the rate at a given time: the ramp's factor times the phases' factor. */
 double arrivals_factor(const struct arrivals *arrivals, sim_time at);
 
+/* The mean number of arrivals in the whole run. It is 0 for a closed loop, in which the system sets the pace. */
+double arrivals_expected(const struct arrivals *arrivals);
+
 /* For open arrivals: the first arrival after `before` for the workload's client number `client`; SIM_NEVER: none. `key`
  * is the client's draw key, and `*number` counts its draws. */
 sim_time arrivals_next(const struct arrivals *arrivals, uint32_t client, sim_time before, uint64_t key,

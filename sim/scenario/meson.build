@@ -27,6 +27,7 @@ sources = [
   'read/existing_data.c',
   'read/field.c',
   'read/idle_machines.c',
+  'read/load/load_limit.c',
   'read/load/read_arrivals.c',
   'read/load/read_extra_operations.c',
   'read/load/read_feed.c',
