@@ -448,6 +448,7 @@ scripts = [
   'command/steps/options',
   'command/steps/wording',
   'command/run/load_limit',
+  'command/sweep/shared_database',
   'models/at_rest',
   'models/costs',
   'models/counters',

@@ -1,6 +1,7 @@
 /* Opening and closing the file of a store. */
 #include "sim/study/sweep/store_internal.h"
 
+#include "sim/base/interrupt.h"
 #include "sim/base/memory.h"
 #include "sim/study/sweep/store_files.h"
 
@@ -28,6 +29,22 @@ static const char *const schema =
 
 /* ---- Opening ---- */
 
+enum { BUSY_WAIT_MS = 5, MOST_BUSY_WAITS = 12000 /* a minute */ };
+
+/* Other processes may read the results during a sweep, or add their own. False: the wait is over. */
+static bool wait_for_turn(int waits) {
+    if (waits >= MOST_BUSY_WAITS || interrupt_is_overdue()) {
+        return false;
+    }
+    sqlite3_sleep(BUSY_WAIT_MS);
+    return true;
+}
+
+static int on_busy(void *context, int waits) {
+    (void)context;
+    return wait_for_turn(waits);
+}
+
 static struct store *open_file(const char *path, const char *uri, int flags, struct text *error) {
     if (strcmp(path, ":memory:") != 0 && !store_has_files(error)) {
         return NULL;
@@ -40,15 +57,16 @@ static struct store *open_file(const char *path, const char *uri, int flags, str
         store_close(store);
         return NULL;
     }
-    sqlite3_busy_timeout(store->database, 60000); /* another process may read the results during a sweep */
+    sqlite3_busy_handler(store->database, on_busy, NULL);
     return store;
 }
 
 /* The file must be empty, or have our format in a known version. */
 static bool check_owner(struct store *store, struct text *error) {
     uint64_t application = 0, tables = 0;
-    if (!store_count(store, "PRAGMA application_id", &application, error) ||
-        !store_count(store, "SELECT count(*) FROM sqlite_master", &tables, error)) {
+    /* In this order, because a sweep that creates the tables sets the id with them. */
+    if (!store_count(store, "SELECT count(*) FROM sqlite_master", &tables, error) ||
+        !store_count(store, "PRAGMA application_id", &application, error)) {
         return false;
     }
     if (tables > 0 && application != APPLICATION) {
@@ -71,19 +89,36 @@ static bool check_owner(struct store *store, struct text *error) {
     return true;
 }
 
+/* In one transaction, because another sweep may do the same at this moment. */
+static bool take_file(struct store *store, struct text *error) {
+    char mark[64];
+    snprintf(mark, sizeof mark, "PRAGMA application_id=%d", APPLICATION);
+    if (!store_execute(store, "BEGIN IMMEDIATE", error)) {
+        return false;
+    }
+    const bool is_ours =
+        check_owner(store, error) && store_execute(store, mark, error) && store_execute(store, schema, error);
+    return store_execute(store, is_ours ? "COMMIT" : "ROLLBACK", error) && is_ours;
+}
+
+/* With a write-ahead log and "normal", a commit survives a crash of the program. After a power failure, the last few
+ * commits may be missing, but none is incomplete. SQLite does not wait for the lock that this change needs. */
+static bool begin_log(struct store *store, struct text *error) {
+    int status = SQLITE_BUSY;
+    for (int waits = 0; status == SQLITE_BUSY && (waits == 0 || wait_for_turn(waits)); waits++) {
+        status = sqlite3_exec(store->database, "PRAGMA journal_mode=WAL; PRAGMA synchronous=NORMAL", NULL, NULL, NULL);
+    }
+    return status == SQLITE_OK || store_fail(store, error);
+}
+
 struct store *store_open(const char *path, struct text *error) {
     struct store *store = open_file(path, path, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, error);
     if (store == NULL) {
         return NULL;
     }
-    /* With a write-ahead log and "normal", a commit survives a crash of the program. After a power failure, the last
-     * few commits may be missing, but none is incomplete. */
-    char mark[64];
-    snprintf(mark, sizeof mark, "PRAGMA application_id=%d", APPLICATION);
-    store->is_writer = check_owner(store, error);
+    store->is_writer = take_file(store, error);
     bool is_open =
-        store->is_writer && store_execute(store, "PRAGMA journal_mode=WAL; PRAGMA synchronous=NORMAL;", error) &&
-        store_execute(store, mark, error) && store_execute(store, schema, error) &&
+        store->is_writer && begin_log(store, error) &&
         store_prepare(store, "SELECT 1 FROM runs WHERE point=? AND seed=? AND verdict<>'crashed'", &store->has,
                       error) &&
         store_prepare(store, "INSERT OR REPLACE INTO runs VALUES(?,?,?,?,?,?,?)", &store->put_run, error) &&
