@@ -1,14 +1,19 @@
+#define _GNU_SOURCE /* for wcwidth */
 #include "sim/base/text.h"
 
 #include "sim/base/visible.h"
 
 #include <assert.h>
 #include <inttypes.h>
+#include <limits.h>
+#include <locale.h>
 #include <stdarg.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <uchar.h>
+#include <wchar.h>
 
 /* A word longer than this is never treated as a misspelt name. */
 enum { SUGGEST_LONGEST = 96 };
@@ -138,57 +143,81 @@ void text_add(struct text *text, const char *format, ...) {
     text->length += (size_t)length;
 }
 
-static void add_character(struct text *text, uint32_t character) {
-    char bytes[4];
-    size_t length = character < 0x80 ? 1 : character < 0x800 ? 2 : character < 0x10000 ? 3 : 4;
-    static const unsigned char first[] = {0, 0, 0xc0, 0xe0, 0xf0};
-    for (size_t i = length - 1; i > 0; i--, character >>= 6) {
-        bytes[i] = (char)(0x80 | (character & 0x3f));
+/* Returns the locale to go back to. The rest of the program stays in "C", so that letters are those of ASCII. */
+static locale_t enter_utf8_locale(void) {
+    static locale_t utf8;
+    if (utf8 == (locale_t)0) {
+        utf8 = newlocale(LC_CTYPE_MASK, "C.UTF-8", (locale_t)0);
     }
-    bytes[0] = (char)(first[length] | character);
-    text_add_bytes(text, bytes, length);
+    return uselocale(utf8);
 }
 
-static void decode_utf16(const unsigned char *bytes, size_t length, bool is_big, struct text *out) {
-    const uint32_t unreadable = 0xfffd;
-    uint32_t high = 0; /* the first half of a surrogate pair, until the second comes */
-    for (size_t i = 0; i + 1 < length; i += 2) {
-        uint32_t unit = is_big ? (uint32_t)bytes[i] << 8 | bytes[i + 1] : (uint32_t)bytes[i + 1] << 8 | bytes[i];
-        bool is_second = (unit & 0xfc00) == 0xdc00;
-        if (high != 0 && !is_second) {
-            add_character(out, unreadable);
-        }
-        if (is_second) {
-            add_character(out, high != 0 ? 0x10000 + ((high & 0x3ff) << 10 | (unit & 0x3ff)) : unreadable);
-        }
-        high = (unit & 0xfc00) == 0xd800 ? unit : 0;
-        if (high == 0 && !is_second) {
-            add_character(out, unit);
-        }
-    }
-    if (high != 0 || length % 2 != 0) {
-        add_character(out, unreadable);
-    }
-}
-
-bool text_decode(const char *bytes, size_t length, struct text *out) {
+bool text_add_utf16(struct text *out, const char *bytes, size_t length) {
     const unsigned char *at = (const unsigned char *)bytes;
-    if (length >= 3 && at[0] == 0xef && at[1] == 0xbb && at[2] == 0xbf) {
-        text_add_bytes(out, bytes + 3, length - 3);
-        return true;
+    const size_t high = at[0] == 0xff; /* the index of a unit's upper byte */
+    const locale_t before = enter_utf8_locale();
+    mbstate_t state = {0};
+    bool is_good = length % 2 == 0;
+    text_add_bytes(out, "", 0);
+    for (size_t i = 2; i < length && is_good; i += 2) {
+        char character[MB_LEN_MAX];
+        const size_t count = c16rtomb(character, (char16_t)(at[i + high] << 8 | at[i + 1 - high]), &state);
+        is_good = count != (size_t)-1 && (count > 0 || i + 2 < length); /* 0: the first half of a pair */
+        text_add_bytes(out, character, is_good ? count : 0);
     }
-    if (length < 2) {
-        return false;
+    uselocale(before);
+    return is_good;
+}
+
+size_t text_next_width(const char **at) {
+    char sign[VISIBLE_SIGN_BYTES];
+    const size_t hidden = visible_sign(*at, sign);
+    if (hidden > 0 || (unsigned char)**at < 0x80) {
+        *at += hidden > 0 ? hidden : 1;
+        return 1;
     }
-    bool has_mark = (at[0] == 0xff && at[1] == 0xfe) || (at[0] == 0xfe && at[1] == 0xff);
-    /* Without a byte order mark, the position of an ASCII character's zero byte gives the order. */
-    bool is_big = at[0] == 0xfe || at[0] == 0;
-    if (!has_mark && (at[0] == 0) == (at[1] == 0)) {
-        return false;
+    const locale_t before = enter_utf8_locale();
+    wchar_t character;
+    const size_t length = mbrtowc(&character, *at, strnlen(*at, 4), &(mbstate_t){0});
+    const bool is_utf8 = length <= 4;
+    const int width = is_utf8 ? wcwidth(character) : 1;
+    uselocale(before);
+    *at += is_utf8 ? length : 1;
+    return width >= 0 ? (size_t)width : 1;
+}
+
+size_t text_width(const char *text) {
+    size_t width = 0;
+    while (*text != '\0') {
+        width += text_next_width(&text);
     }
-    text_add(out, "%s", "");
-    decode_utf16(at + (has_mark ? 2 : 0), length - (has_mark ? 2 : 0), is_big, out);
-    return true;
+    return width;
+}
+
+int text_field(const char *text, int columns) {
+    const int width = (int)text_width(text);
+    return (int)strlen(text) + (width < columns ? columns - width : 0);
+}
+
+int text_fit(const char *text, int columns) {
+    const char *end = text;
+    for (const char *at = text; *at != '\0' && (columns -= (int)text_next_width(&at)) >= 0;) {
+        end = at;
+    }
+    return (int)(end - text);
+}
+
+void text_place_advance(struct text_place *place, const char *to) {
+    for (; place->at < to; place->at++) {
+        const char byte = *place->at;
+        if (byte == '\r' || byte == '\n') {
+            const bool follows_return = byte == '\n' && place->line > 1 && place->at[-1] == '\r';
+            place->line += !follows_return;
+            place->column = 1;
+        } else {
+            place->column += ((unsigned char)byte & 0xc0) != 0x80;
+        }
+    }
 }
 
 static bool is_number(const char *cell) {

@@ -51,8 +51,23 @@ bool text_has_word(const char *words, const char *word);
  * the offset of the first bad byte. */
 bool text_is_utf8(const char *bytes, size_t length, size_t *at);
 
-/* Decodes text that begins with a byte order mark or is in UTF-16, as some programs save it. Adds such text to `out` as
- * UTF-8 without the mark, and returns true. Unpaired surrogates become U+FFFD. */
-bool text_decode(const char *bytes, size_t length, struct text *out);
+/* Adds UTF-16 as UTF-8. The bytes begin with a byte order mark, which is left out. False: they are not well-formed. */
+bool text_add_utf16(struct text *out, const char *bytes, size_t length);
+
+/* The columns that a terminal needs for a text: two for a wide character, and none for a combining one. */
+size_t text_width(const char *text);
+/* The same for the character at `*at`, which is not NUL. Moves `*at` behind it. */
+size_t text_next_width(const char **at);
+/* printf counts bytes. These give it the width that fills so many columns, and the precision that fits into them. */
+int text_field(const char *text, int columns);
+int text_fit(const char *text, int columns);
+
+/* A position in a text. A line ends with LF, CR LF or CR, and a column counts characters. Both begin at 1. */
+struct text_place {
+    const char *at;
+    uint32_t line, column;
+};
+
+void text_place_advance(struct text_place *place, const char *to); /* it never moves back */
 
 #endif

@@ -4,28 +4,16 @@
 
 enum { TERM_INDENT = 2, GAP = 2 };
 
-/* Characters, not bytes: continuation bytes of UTF-8 do not count. */
-static size_t width_of(const char *text, size_t length) {
-    size_t width = 0;
-    for (size_t i = 0; i < length; i++) {
-        width += ((unsigned char)text[i] & 0xc0) != 0x80;
-    }
-    return width;
-}
-
 size_t describe_line_bytes(const char *text, size_t columns) {
-    size_t at = 0, column = 0, end = 0;
-    while (text[at] != '\0' && text[at] != '\n') {
-        if (text[at] == ' ') {
-            end = at;
+    const char *at = text, *end = text;
+    for (size_t column = 0; *at != '\0' && *at != '\n';) {
+        end = *at == ' ' ? at : end;
+        column += text_next_width(&at);
+        if (column > columns && end > text) {
+            return (size_t)(end - text);
         }
-        column += ((unsigned char)text[at] & 0xc0) != 0x80; /* UTF-8 continuation bytes take no column */
-        if (column > columns && end > 0) {
-            return end;
-        }
-        at++;
     }
-    return at;
+    return (size_t)(at - text);
 }
 
 /* Adds the words to a line that has reached column `indent`; further lines begin after `indent` blanks. */
@@ -48,7 +36,7 @@ void describe_words(const struct description *to, size_t indent, const char *wor
 }
 
 void describe_term(const struct description *to, const char *term, const char *words) {
-    size_t end = TERM_INDENT + width_of(term, strlen(term));
+    size_t end = TERM_INDENT + text_width(term);
     text_add(to->out, "%*s%s", TERM_INDENT, "", term);
     if (words == NULL || *words == '\0') {
         text_add(to->out, "\n");

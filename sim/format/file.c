@@ -70,15 +70,22 @@ static char *read_decoded(const char *path, size_t most, size_t *length, const c
     if (bytes == NULL) {
         return NULL;
     }
-    struct text decoded = {0};
-    if (text_decode(bytes, *length, &decoded)) {
-        free(bytes);
-        text_add(&decoded, "%s", ""); /* ensures a terminating NUL, even for empty text */
-        *length = decoded.length;
-        return decoded.bytes;
-    }
     bytes[*length] = '\0';
-    return bytes;
+    if (strncmp(bytes, "\xef\xbb\xbf", 3) == 0) {
+        *length -= 3;
+        return memmove(bytes, bytes + 3, *length + 1);
+    }
+    if (strncmp(bytes, "\xff\xfe", 2) != 0 && strncmp(bytes, "\xfe\xff", 2) != 0) {
+        return bytes;
+    }
+    struct text decoded = {0};
+    if (!text_add_utf16(&decoded, bytes, *length)) {
+        *problem = "it has the byte order mark of UTF-16, and half of a character";
+        text_free(&decoded);
+    }
+    free(bytes);
+    *length = decoded.length;
+    return decoded.bytes;
 }
 
 /* A pipe gives its text only once, but a command reads its scenario again for each design and each change. */

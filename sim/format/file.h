@@ -1,10 +1,10 @@
-/* Reads whole files, in common encodings and with optional gzip compression. */
+/* Reads whole files. Every text file goes through file_read, so one rule holds for all of them. */
 #ifndef SIM_FORMAT_FILE_H
 #define SIM_FORMAT_FILE_H
 
 #include "sim/base/text.h"
 
-/* The file's bytes, unpacked if they are gzip, and converted to UTF-8 if they are UTF-16 or have a byte order mark.
+/* The file's bytes, unpacked if they are gzip, without a byte order mark, and as UTF-8 if that mark says UTF-16.
  * They are NUL-terminated; the caller frees them. On an error, returns NULL with the reason. It is also an error if the
  * file is larger than `most` (a whole number of MiB). A short text from a pipe can be read again. */
 char *file_read(const char *path, size_t most, size_t *length, const char **problem);

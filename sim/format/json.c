@@ -2,6 +2,7 @@
 
 #include "sim/base/units.h"
 
+#include <assert.h>
 #include <math.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -10,8 +11,7 @@
 
 struct scanner {
     const char *text, *at, *end;
-    const char *counted; /* the byte that `line` and `column` refer to */
-    uint32_t line, column;
+    struct text_place counted;
     uint32_t file, depth, values;
     struct json_places *places; /* NULL: the text is only checked */
     struct problems *problems;
@@ -20,20 +20,6 @@ struct scanner {
 };
 
 static bool scan_value(struct scanner *scanner, uint32_t key_line, uint32_t key_column);
-
-/* Moves the counted position forward to `to`. */
-static void count_to(struct scanner *scanner, const char *to) {
-    for (; scanner->counted < to; scanner->counted++) {
-        const char *at = scanner->counted;
-        const bool is_lone_return = *at == '\r' && (at + 1 == scanner->end || at[1] != '\n');
-        if (*at == '\n' || is_lone_return) {
-            scanner->line++;
-            scanner->column = 1;
-        } else if (((unsigned char)*scanner->counted & 0xc0) != 0x80) { /* not inside a UTF-8 sequence */
-            scanner->column++;
-        }
-    }
-}
 
 static bool fail(struct scanner *scanner, const char *at, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
@@ -44,8 +30,8 @@ static bool fail(struct scanner *scanner, const char *at, const char *format, ..
     va_start(arguments, format);
     vsnprintf(what, sizeof what, format, arguments);
     va_end(arguments);
-    count_to(scanner, at);
-    problems_add(scanner->problems, scanner->file, scanner->line, scanner->column, "%s", what);
+    text_place_advance(&scanner->counted, at);
+    problems_add(scanner->problems, scanner->file, scanner->counted.line, scanner->counted.column, "%s", what);
     return false;
 }
 
@@ -247,8 +233,8 @@ static bool scan_member(struct scanner *scanner) {
     if (scanner->at >= scanner->end || *scanner->at != '"') {
         return fail_expected(scanner, "a key in double quotes");
     }
-    count_to(scanner, scanner->at);
-    uint32_t line = scanner->line, column = scanner->column;
+    text_place_advance(&scanner->counted, scanner->at);
+    uint32_t line = scanner->counted.line, column = scanner->counted.column;
     if (!scan_string(scanner)) {
         return false;
     }
@@ -320,12 +306,17 @@ static bool note_place(struct scanner *scanner, uint32_t key_line, uint32_t key_
     if (++scanner->values > most) {
         return fail(scanner, scanner->at, "too many values; expected at most %u", most);
     }
-    count_to(scanner, scanner->at);
+    text_place_advance(&scanner->counted, scanner->at);
     places->items =
         arena_array_reserve(places->arena, places->items, places->count, &places->capacity, sizeof *places->items);
-    places->items[places->count++] =
-        (struct json_place){scanner->file, scanner->line, scanner->column, key_line > 0 ? key_line : scanner->line,
-                            key_line > 0 ? key_column : scanner->column};
+    places->items[places->count++] = (struct json_place){scanner->file, scanner->counted.line, scanner->counted.column,
+                                                         key_line > 0 ? key_line : scanner->counted.line,
+                                                         key_line > 0 ? key_column : scanner->counted.column};
+    if (places->is_stored) {
+        places->offsets = arena_array_reserve(places->arena, places->offsets, places->offset_count,
+                                              &places->offset_capacity, sizeof *places->offsets);
+        places->offsets[places->offset_count++] = (uint32_t)(scanner->at - scanner->text);
+    }
     return true;
 }
 
@@ -401,9 +392,6 @@ static bool number_items(struct scanner *scanner, cJSON *item, int *next) {
 
 static bool scan_text(struct scanner *scanner) {
     size_t length = (size_t)(scanner->end - scanner->text), bad = 0;
-    if (length >= 3 && memcmp(scanner->text, "\xef\xbb\xbf", 3) == 0) {
-        return fail(scanner, scanner->text, "the text starts with a byte order mark; expected UTF-8 without one");
-    }
     if (!text_is_utf8(scanner->text, length, &bad)) {
         return fail(scanner, scanner->text + bad, "the byte 0x%02x is not valid UTF-8 here; expected UTF-8 throughout",
                     (unsigned)(unsigned char)scanner->text[bad]);
@@ -426,14 +414,8 @@ static bool scan_text(struct scanner *scanner) {
 }
 
 static struct scanner scanner_of(const char *text, size_t length, uint32_t file, struct problems *problems) {
-    return (struct scanner){.text = text,
-                            .at = text,
-                            .end = text + length,
-                            .counted = text,
-                            .line = 1,
-                            .column = 1,
-                            .file = file,
-                            .problems = problems};
+    return (struct scanner){
+        .text = text, .at = text, .end = text + length, .counted = {text, 1, 1}, .file = file, .problems = problems};
 }
 
 bool json_check(const char *text, size_t length, uint32_t file, struct problems *problems) {
@@ -472,6 +454,11 @@ struct json_place json_place_of(const struct json_places *places, const cJSON *i
     return item != NULL && item->valueint >= 0 && (uint32_t)item->valueint < places->count
                ? places->items[item->valueint]
                : (struct json_place){0, 1, 1, 1, 1};
+}
+
+const char *json_text_of(const struct json_places *places, const char *text, const cJSON *item) {
+    assert((uint32_t)item->valueint < places->offset_count);
+    return text + places->offsets[item->valueint];
 }
 
 void json_set_place(struct json_places *places, cJSON *item, struct json_place place) {

@@ -27,6 +27,8 @@ struct json_places {
     uint32_t count, capacity;
     /* A program wrote the text, so it may be large; if a key occurs twice, the first occurrence counts. */
     bool is_stored;
+    uint32_t *offsets; /* only of a stored text: the byte at which each of its values begins */
+    uint32_t offset_count, offset_capacity;
 };
 
 /* The tree of `text` (free with cJSON_Delete), or NULL with a problem added to `problems`. `file` is its index in
@@ -40,6 +42,9 @@ cJSON *json_parse(const char *text, size_t length, uint32_t file, struct json_pl
 bool json_check(const char *text, size_t length, uint32_t file, struct problems *problems);
 
 struct json_place json_place_of(const struct json_places *places, const cJSON *item);
+
+/* Where a value of a stored `text` begins. There, a number has all its digits; cJSON keeps only 53 bits. */
+const char *json_text_of(const struct json_places *places, const char *text, const cJSON *item);
 
 /* Records a new position for `item`, but not for the values inside it. */
 void json_set_place(struct json_places *places, cJSON *item, struct json_place place);

@@ -1,5 +1,8 @@
 #include "sim/format/json_pull.h"
 
+#include <cjson/cJSON.h>
+#include <ctype.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -30,9 +33,43 @@ bool json_pull_more(struct json_pull *pull) {
 
 /* ---- Strings ---- */
 
-static uint32_t read_hex(const char *digits) {
-    char text[5] = {digits[0], digits[1], digits[2], digits[3], '\0'};
-    return (uint32_t)strtoul(text, NULL, 16);
+enum { UNIT_BYTES = 6 }; /* of an escape with four hexadecimal digits */
+
+static bool is_unit(const char *at, const char *end) {
+    bool is_it = end - at >= UNIT_BYTES && at[0] == '\\' && at[1] == 'u';
+    for (int i = 2; i < UNIT_BYTES && is_it; i++) {
+        is_it = isxdigit((unsigned char)at[i]) != 0;
+    }
+    return is_it;
+}
+
+static struct json_escape decode(const char *at, size_t length) {
+    char quoted[2 * UNIT_BYTES + 3];
+    struct json_escape escape = {0};
+    snprintf(quoted, sizeof quoted, "\"%.*s\"", (int)length, at);
+    cJSON *string = cJSON_Parse(quoted);
+    if (string != NULL) {
+        escape.taken = length;
+        escape.length = string->valuestring[0] != '\0' ? strlen(string->valuestring) : 1;
+        memcpy(escape.bytes, string->valuestring, escape.length);
+    }
+    cJSON_Delete(string);
+    return escape;
+}
+
+struct json_escape json_decode_escape(const char *backslash, const char *end) {
+    if (!is_unit(backslash, end)) {
+        return end - backslash >= 2 ? decode(backslash, 2) : (struct json_escape){0};
+    }
+    struct json_escape escape = decode(backslash, UNIT_BYTES);
+    if (escape.taken == 0 && is_unit(backslash + UNIT_BYTES, end)) {
+        escape = decode(backslash, (size_t)2 * UNIT_BYTES);
+    }
+    if (escape.taken == 0) {
+        escape.taken = escape.length = UNIT_BYTES;
+        memcpy(escape.bytes, backslash, UNIT_BYTES);
+    }
+    return escape;
 }
 
 struct output {
@@ -46,34 +83,13 @@ static void put(struct output *to, uint32_t byte) {
     }
 }
 
-static void put_code(struct output *to, uint32_t code) {
-    if (code < 0x80) {
-        put(to, code);
-    } else if (code < 0x800) {
-        put(to, 0xc0 | code >> 6);
-        put(to, 0x80 | (code & 0x3f));
-    } else {
-        put(to, 0xe0 | code >> 12);
-        put(to, 0x80 | (code >> 6 & 0x3f));
-        put(to, 0x80 | (code & 0x3f));
-    }
-}
-
-/* Reads an escape, starting at its backslash; returns how many characters it consumed. Surrogates become U+FFFD. */
+/* Returns how many bytes the escape has; 0: it is none. */
 static size_t read_escape(const struct json_pull *pull, struct output *to) {
-    static const char names[] = "\"\\/bfnrt", meanings[] = "\"\\/\b\f\n\r\t";
-    const char *at = pull->at + 1;
-    const char *name = at < pull->end && *at != '\0' ? strchr(names, *at) : NULL;
-    if (name != NULL) {
-        put(to, (unsigned char)meanings[name - names]);
-        return 2;
+    const struct json_escape escape = json_decode_escape(pull->at, pull->end);
+    for (size_t i = 0; i < escape.length; i++) {
+        put(to, (unsigned char)escape.bytes[i]);
     }
-    if (pull->end - at >= 5 && *at == 'u') {
-        uint32_t code = read_hex(at + 1);
-        put_code(to, code >= 0xd800 && code < 0xe000 ? 0xfffd : code);
-        return 6;
-    }
-    return 0;
+    return escape.taken;
 }
 
 static bool read_string(struct json_pull *pull, char *text, size_t size) {

@@ -25,6 +25,15 @@ struct json_pull {
     bool needs_comma;       /* a comma must precede the next member or element */
 };
 
+/* One decoded escape of a string. Half of a surrogate pair is no character, so it stays as it was written. */
+struct json_escape {
+    size_t taken; /* bytes of the text; 0: it is no escape */
+    size_t length;
+    char bytes[6];
+};
+
+struct json_escape json_decode_escape(const char *backslash, const char *end);
+
 struct json_pull json_pull_of(const char *text, size_t length);
 
 /* Whether another value follows: for files with an object on each line. */

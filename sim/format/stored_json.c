@@ -34,10 +34,14 @@ bool stored_json_parse(struct stored_json *stored, const char *name, const char 
 
 bool stored_json_read(struct stored_json *stored, const char *path, const char *expected, struct text *error) {
     *stored = (struct stored_json){.tree = NULL};
-    if (!file_read_bytes(path, JSON_MOST_STORED_BYTES, &stored->text)) {
-        text_add(error, "cannot read %s: %s; expected %s\n", path, strerror(errno), expected);
+    const char *problem;
+    stored->text.bytes = file_read(path, JSON_MOST_STORED_BYTES, &stored->text.length, &problem);
+    if (stored->text.bytes == NULL) {
+        stored->text.length = 0;
+        text_add(error, "cannot read %s: %s; expected %s\n", path, problem, expected);
         return false;
     }
+    stored->text.capacity = stored->text.length + 1;
     return parse(stored, path, error);
 }
 
@@ -73,25 +77,12 @@ bool stored_json_check_format(struct stored_json *stored, const cJSON *object, c
     return true;
 }
 
-/* The text at which a value starts. */
-static const char *text_at(const struct stored_json *stored, const cJSON *item) {
-    struct json_place place = json_place_of(&stored->places, item);
-    const char *at = stored->text.bytes;
-    for (uint32_t line = 1; line < place.line; line++) {
-        at = strchr(at, '\n') + 1;
-    }
-    for (uint32_t column = 1; column < place.column; at++) {
-        column += ((unsigned char)at[1] & 0xc0) != 0x80; /* columns count characters */
-    }
-    return at;
-}
-
 bool stored_json_whole(const struct stored_json *stored, const cJSON *item, uint64_t *to) {
     char *end;
     if (!cJSON_IsNumber(item) || item->valuedouble < 0) {
         return false;
     }
-    const char *text = text_at(stored, item);
+    const char *text = json_text_of(&stored->places, stored->text.bytes, item);
     errno = 0;
     *to = strtoull(text, &end, 10);
     if (strchr(".eE", *end) != NULL && *end != '\0') { /* 1e3 is a whole number, too */

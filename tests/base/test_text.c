@@ -232,26 +232,46 @@ END_TEST
 
 static void decodes(const char *bytes, size_t length, const char *expected) {
     struct text text = {0};
-    ck_assert(text_decode(bytes, length, &text));
+    ck_assert(text_add_utf16(&text, bytes, length));
     ck_assert_str_eq(text.bytes, expected);
     ck_assert_uint_eq(text.length, strlen(expected));
     text_free(&text);
 }
 
-START_TEST(marks_and_utf16_are_decoded) {
-    struct text nothing = {0};
-    decodes("\xef\xbb\xbf{}", 5, "{}");
-    decodes("\xef\xbb\xbf", 3, "");
+START_TEST(utf16_is_decoded_by_its_mark) {
+    struct text half = {0};
+    decodes("\xff\xfe", 2, "");
     decodes("\xff\xfe{\0}\0", 6, "{}");
     decodes("\xfe\xff\0{\0}", 6, "{}");
-    decodes("{\0}\0", 4, "{}"); /* without a mark */
-    decodes("\0{\0}", 4, "{}");
     decodes("\xff\xfe\xb5\0\xac\x20\x3d\xd8\x00\xde", 10, "\u00b5\u20ac\U0001f600");
-    decodes("\xff\xfe\x3d\xd8{\0\x00\xde", 8, "\ufffd{\ufffd"); /* halves of pairs */
-    decodes("\xff\xfe{\0}", 5, "{\ufffd");
-    ck_assert(!text_decode("{}", 2, &nothing) && !text_decode("", 0, &nothing) && !text_decode("{", 1, &nothing));
-    ck_assert(!text_decode("\0\0", 2, &nothing));
-    ck_assert_ptr_null(nothing.bytes);
+    ck_assert(!text_add_utf16(&half, "\xff\xfe\x3d\xd8{\0", 6));
+    ck_assert(!text_add_utf16(&half, "\xff\xfe\x3d\xd8", 4));
+    ck_assert(!text_add_utf16(&half, "\xff\xfe\x00\xde", 4));
+    ck_assert(!text_add_utf16(&half, "\xff\xfe{\0}", 5));
+    text_free(&half);
+}
+END_TEST
+
+START_TEST(width_is_that_on_a_terminal) {
+    ck_assert_uint_eq(text_width("Gr\u00f6\u00dfe"), 5);
+    ck_assert_uint_eq(text_width("\u6771\u4eac\U0001f355"), 6);
+    ck_assert_uint_eq(text_width("e\u0301"), 1);
+    ck_assert_uint_eq(text_width("\033\u200f\xff\xe6"), 4); /* each is shown as one sign */
+    ck_assert_int_eq(text_field("\u6771", 5), 6);
+    ck_assert_int_eq(text_field("\u6771", 1), 3);
+    ck_assert_int_eq(text_fit("\u6771\u4eac", 3), 3);
+    ck_assert_int_eq(text_fit("\u6771\u4eac", 4), 6);
+}
+END_TEST
+
+START_TEST(each_kind_of_line_end_counts_once) {
+    const char *text = "a\r\nb\rc\n\n\u00e9x";
+    struct text_place place = {text, 1, 1};
+    for (const char *to = text; to <= strchr(text, 'x'); to++) {
+        text_place_advance(&place, to);
+    }
+    ck_assert_uint_eq(place.line, 5);
+    ck_assert_uint_eq(place.column, 2);
 }
 END_TEST
 
@@ -316,7 +336,9 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, the_closest_name_wins_and_the_first_of_equals);
     tcase_add_test(tests, utf8_is_told_from_what_is_not);
     tcase_add_test(tests, every_code_point_is_judged);
-    tcase_add_test(tests, marks_and_utf16_are_decoded);
+    tcase_add_test(tests, utf16_is_decoded_by_its_mark);
+    tcase_add_test(tests, width_is_that_on_a_terminal);
+    tcase_add_test(tests, each_kind_of_line_end_counts_once);
     tcase_add_test(tests, near_names_are_listed_the_closest_first);
     suite_add_tcase(suite, tests);
     return suite;

@@ -51,7 +51,8 @@ static const struct {
             "an object\n"},
     {"{a: 1}", "f:1:2: found 'a'; expected a key in double quotes\n"},
     {"[1 2]", "f:1:4: found '2'; expected ',' or ']'\n"},
-    {"\xef\xbb\xbf{}", "f:1:1: the text starts with a byte order mark; expected UTF-8 without one\n"},
+    {"\xef\xbb\xbf{}", "f:1:1: found a character that JSON allows only inside strings; expected a value: a string in "
+                       "double quotes, a number, true, false, null, an array or an object\n"},
     {"{\"a\": \"\xff\"}", "f:1:8: the byte 0xff is not valid UTF-8 here; expected UTF-8 throughout\n"},
     {"{\"a\": \"\xc0\x80\"}", "f:1:8: the byte 0xc0 is not valid UTF-8 here; expected UTF-8 throughout\n"},
     {"{\"a\": 1, \"b\": 2,\n \"a\": 3}", "f:2:2: duplicate key \"a\"; expected it once (first at 1:2)\n"},

@@ -147,8 +147,8 @@ START_TEST(edges_are_read_as_people_have_them) {
 END_TEST
 
 static const char *const bad_graphs[][2] = {
-    {"id,user_id,friend_id\n1,12,7\n", "data:1:1: \"id, user_id, friend_id\" does not say which user is the follower"},
-    {"1\t2,3\n2\t1,3\n", "data:1:1: \"1␉2, 3\" is not an edge"},
+    {"id,user_id,friend_id\n1,12,7\n", "data:1:1: \"id,user_id,friend_id\" does not say which user is the follower"},
+    {"1\t2,3\n2\t1,3\n", "data:1:1: \"1␉2,3\" is not an edge"},
     {"1 2 3 4\n2 1 3\n", "data:2:1: \"2 1 3\" has a different number of fields"},
     {"1 | 2\n", "data:1:1: \"1 | 2\" is not an edge"},
     {"a -> b;\n", "is not an edge"},

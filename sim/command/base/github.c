@@ -43,11 +43,22 @@ static void find_place(struct github_failure *failure) {
     }
 }
 
+/* The runner does not know the step's folder. It looks for a relative path in the workspace. */
+static void add_path(struct text *out, const char *path) {
+    const char *workspace = getenv("GITHUB_WORKSPACE");
+    char *file = realpath(path, NULL), *root = realpath(workspace != NULL ? workspace : ".", NULL);
+    const size_t length = root != NULL ? strlen(root) : 0;
+    const bool is_inside = file != NULL && root != NULL && strncmp(file, root, length) == 0 && file[length] == '/';
+    add_escaped(out, is_inside ? file + length + 1 : file != NULL ? file : path, true);
+    free(file);
+    free(root);
+}
+
 static void annotate(struct github_failure failure, int to) {
     struct text out = {0};
     find_place(&failure);
     text_add(&out, "::%s file=", failure.is_tolerated ? "warning" : "error");
-    add_escaped(&out, strncmp(failure.path, "./", 2) == 0 ? failure.path + 2 : failure.path, true);
+    add_path(&out, failure.path);
     if (failure.line != 0) {
         text_add(&out, ",line=%u,col=%u", failure.line, failure.column);
     }

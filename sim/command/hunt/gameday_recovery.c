@@ -25,7 +25,7 @@ static const char *share_words(char text[32], double share) {
 static void print_cases(const struct recovery *recovery, uint64_t seeds) {
     int width = 0;
     for (uint32_t i = 0; i < recovery->count; i++) {
-        int length = (int)strlen(recovery->cases[i].words);
+        int length = (int)text_width(recovery->cases[i].words);
         width = length > width ? length : width;
     }
     printf("\n  %9s  %*s  %9s  %10s\n", "", width, "", "meanwhile", "afterwards");
@@ -36,7 +36,8 @@ static void print_cases(const struct recovery *recovery, uint64_t seeds) {
                i == 0               ? ""
                : one->collapsed > 0 ? "collapses"
                                     : "recovers",
-               width, one->words, share_words(during, one->served), share_words(after, one->served_after));
+               text_field(one->words, width), one->words, share_words(during, one->served),
+               share_words(after, one->served_after));
         if (one->goal > 0 || (one->collapsed > 0 && one->served_after >= recovery->goals[0].least)) {
             printf(", but %s of %s", share_words(after, one->after), recovery->goals[one->goal].metric);
         }

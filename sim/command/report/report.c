@@ -176,7 +176,8 @@ static void print_marks(FILE *to, int width, const char *name, const char *line,
     while (length > 0 && line[length - 1] == ' ') {
         length--;
     }
-    fprintf(to, "  %-*.*s  %.*s\n", width, width, name, length, line);
+    const struct phrase label = phrase_of("%.*s", text_fit(name, width), name);
+    fprintf(to, "  %-*s  %.*s\n", text_field(label.text, width), label.text, length, line);
 }
 
 /* Lines for the first MOST_ROWS phases and the first MOST_ROWS faults. */
@@ -210,11 +211,11 @@ static void report_marks(const struct run *run, FILE *to, int width, int columns
 static int widest_name(const struct scenario *scenario, int least) {
     size_t width = (size_t)least;
     for (uint32_t i = 0; i < scenario->fault_count && i < MOST_ROWS; i++) {
-        size_t length = strlen(scenario->faults[i].name);
+        size_t length = text_width(scenario->faults[i].name);
         width = length > width ? length : width;
     }
     for (uint32_t i = 0; i < scenario->phase_count && i < MOST_ROWS; i++) {
-        size_t length = strlen(scenario->phases[i].name);
+        size_t length = text_width(scenario->phases[i].name);
         width = length > width ? length : width;
     }
     return width < MOST_LABEL ? (int)width : MOST_LABEL;
@@ -453,8 +454,8 @@ static void print_check(const struct run *run, const struct run_check *check, in
     } else if (check->result.verdict == VERDICT_VIOLATED && !check->is_claim && !run_check_is_unexpected(run, check)) {
         role = "; follows from the expected violation";
     }
-    fprintf(to, "  %s  %-*s  %s%s%s%s\n", report_verdict(check->result.verdict, style->colour), width, check->label,
-            paint(style, dim), evidence, paint(style, plain), role);
+    fprintf(to, "  %s  %-*s  %s%s%s%s\n", report_verdict(check->result.verdict, style->colour),
+            text_field(check->label, width), check->label, paint(style, dim), evidence, paint(style, plain), role);
     report_detail(names_detail(run, check).text, to);
 }
 
@@ -462,7 +463,7 @@ static void print_all_checks(const struct run *run, const struct report_style *s
     struct text words = {0};
     size_t width = 0;
     for (uint32_t i = 0; i < run->check_count; i++) {
-        width = strlen(run->checks[i].label) > width ? strlen(run->checks[i].label) : width;
+        width = text_width(run->checks[i].label) > width ? text_width(run->checks[i].label) : width;
     }
     report_heading(style, to, "Checks");
     for (uint32_t i = 0; i < run->check_count; i++) {

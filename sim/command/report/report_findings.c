@@ -26,7 +26,7 @@ static void widen(struct columns *columns, const struct run_finding *finding) {
 static void print_finding(const struct run_finding *finding, const struct run_finding *before, uint64_t runs,
                           const char *members, const struct columns *columns, FILE *to) {
     static const char *const colours[FINDING_LEVELS] = {TERMINAL_RED, TERMINAL_YELLOW, TERMINAL_YELLOW, TERMINAL_DIM};
-    const bool has_colour = wants_colour(to), fits = (int)strlen(members) <= columns->members;
+    const bool has_colour = wants_colour(to), fits = (int)text_width(members) <= columns->members;
     const bool goes_on = before != NULL && finding_shares_entry(before, finding);
     struct text sentence = {0};
     text_add(&sentence, "%s%s", fits ? "" : members, fits ? "" : ": ");
@@ -36,7 +36,8 @@ static void print_finding(const struct run_finding *finding, const struct run_fi
             goes_on ? "" : finding_kinds[finding->kind].name);
     size_t column = (size_t)columns->indent + (size_t)columns->level + (size_t)columns->name + 4;
     if (columns->members > 0) {
-        fprintf(to, "%-*s  ", columns->members, fits ? members : "");
+        const char *shown = fits ? members : "";
+        fprintf(to, "%-*s  ", text_field(shown, columns->members), shown);
         column += (size_t)columns->members + 2;
     }
     report_wrapped(to, sentence.bytes, column, column);
@@ -182,7 +183,7 @@ void report_finding_lines(const struct findings *findings, int indent, FILE *to)
 void report_finding_groups(const struct finding_groups *groups, uint32_t pool_count, bool is_verbose, FILE *to) {
     struct columns columns = {.indent = 2};
     for (const struct finding_group *it = groups->items; it < groups->items + groups->count; it++) {
-        const int width = (int)strlen(finding_group_members(it, pool_count).text);
+        const int width = (int)text_width(finding_group_members(it, pool_count).text);
         if (is_only_named(&it->finding, is_verbose)) {
             columns.level = columns.level > (int)strlen("notes") ? columns.level : (int)strlen("notes");
             continue;

@@ -6,20 +6,12 @@
 #include "sim/study/choice/sections.h"
 #include "sim/study/choice/words.h"
 
-static size_t count_letters(const char *text) {
-    size_t count = 0;
-    for (; *text != '\0'; text++) {
-        count += (*text & 0xC0) != 0x80; /* further bytes of a letter in UTF-8 */
-    }
-    return count;
-}
-
 /* A line without words is a heading for those below it. Frees the section. */
 static void print_section(struct section section, FILE *to) {
     enum { MOST_LABEL = 42 }; /* a longer one stands on a line of its own */
     size_t width = 0, indent = 2;
     for (const struct section_line *it = section.lines; it < section.lines + section.count; it++) {
-        const size_t own = indent + count_letters(it->label.text) + (it->label.text[0] != '\0' ? 2 : 0);
+        const size_t own = indent + text_width(it->label.text) + (it->label.text[0] != '\0' ? 2 : 0);
         width = it->words.length > 0 && own > width && own <= MOST_LABEL + 4 ? own : width;
         indent = it->words.length == 0 ? 4 : indent;
     }
@@ -35,7 +27,7 @@ static void print_section(struct section section, FILE *to) {
             indent = 4;
             continue;
         }
-        const size_t used = indent + count_letters(it->label.text);
+        const size_t used = indent + text_width(it->label.text);
         const bool fits = it->label.text[0] == '\0' || used + 2 <= width;
         fprintf(to, "%*s%s%s%*s", (int)indent, "", it->label.text, fits ? "" : "\n", (int)(fits ? width - used : width),
                 "");

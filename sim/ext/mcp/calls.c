@@ -39,12 +39,12 @@ static void start_clock(const struct calls *calls, struct call *call) {
     call->stop_at = call->began + calls->limit_s;
 }
 
-void calls_add(struct calls *calls, const struct tool *tool, const cJSON *arguments, const cJSON *token,
+void calls_add(struct calls *calls, const struct tool *tool, const cJSON *arguments, const char *token,
                struct owed_reply *reply) {
     struct call *call = memory_new(1, sizeof *call), **end = &calls->first;
     *call = (struct call){.tool = tool, .arguments = cJSON_Duplicate(arguments, true), .reply = reply};
     if (token != NULL) {
-        json_print(token, &call->token);
+        text_add(&call->token, "%s", token);
     }
     if (calls->sender == SENDER_CLIENT) {
         start_clock(calls, call);
@@ -213,7 +213,7 @@ size_t calls_watch(const struct calls *calls, struct pollfd files[CALLS_MOST_RUN
     return count;
 }
 
-void calls_cancel(struct calls *calls, const cJSON *id) {
+void calls_cancel(struct calls *calls, const char *id) {
     for (struct call **link = &calls->first; *link != NULL;) {
         struct call *call = *link;
         if (id != NULL && !reply_is_for(call->reply, id)) {

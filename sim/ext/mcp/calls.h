@@ -6,6 +6,8 @@
 #include "sim/ext/mcp/reply.h"
 #include "sim/ext/mcp/tools.h"
 
+#include <cjson/cJSON.h>
+
 #include <poll.h>
 
 enum { CALLS_MOST_RUNNING = 8 };
@@ -21,7 +23,7 @@ struct calls {
 };
 
 /* Takes over `reply`. `arguments` is an object or NULL; `token` asks for notifications of progress, or is NULL. */
-void calls_add(struct calls *calls, const struct tool *tool, const cJSON *arguments, const cJSON *token,
+void calls_add(struct calls *calls, const struct tool *tool, const cJSON *arguments, const char *token,
                struct owed_reply *reply);
 
 /* Reads what calls have printed, and replies for those that have ended. Starts and stops others when it is time. Never
@@ -29,7 +31,7 @@ void calls_add(struct calls *calls, const struct tool *tool, const cJSON *argume
 void calls_advance(struct calls *calls);
 size_t calls_watch(const struct calls *calls, struct pollfd files[CALLS_MOST_RUNNING]); /* returns how many */
 
-void calls_cancel(struct calls *calls, const cJSON *id); /* without a reply; NULL: all */
+void calls_cancel(struct calls *calls, const char *id); /* without a reply; NULL: all */
 
 /* A client closes the input to shut the server down, so its hunts reply soon, with what they have found. The input of
  * the others also ends, but they still want whole results. */

@@ -1,9 +1,8 @@
 #include "sim/ext/mcp/protocol.h"
 
-#include "sim/base/memory.h"
 #include "sim/format/json.h"
+#include "sim/format/json_pull.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 static const char *const versions[] = {"2026-07-28", "2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05"};
@@ -20,8 +19,25 @@ static int find_version(const char *name) {
     return found;
 }
 
-static bool is_id(const cJSON *value) {
-    return cJSON_IsString(value) || cJSON_IsNumber(value);
+struct received_line {
+    const char *text;
+    struct json_places places;
+};
+
+/* An id or a token as JSON, in the line's arena; NULL: the value is none. A number keeps the client's own digits. */
+static const char *id_of(const struct received_line *line, const cJSON *value) {
+    if (cJSON_IsNumber(value)) {
+        const char *digits = json_text_of(&line->places, line->text, value);
+        return arena_format(line->places.arena, "%.*s", (int)strspn(digits, "+-.0123456789eE"), digits);
+    }
+    if (!cJSON_IsString(value)) {
+        return NULL;
+    }
+    struct text quoted = {0};
+    text_add_json(&quoted, value->valuestring);
+    const char *id = arena_text(line->places.arena, quoted.bytes);
+    text_free(&quoted);
+    return id;
 }
 
 /* ---- Methods ---- */
@@ -75,10 +91,11 @@ static void list_tools(struct owed_reply *reply) {
     reply_send(reply);
 }
 
-static void call_tool(struct calls *calls, struct owed_reply *reply, const cJSON *params) {
+static void call_tool(struct calls *calls, const struct received_line *line, struct owed_reply *reply,
+                      const cJSON *params) {
     const char *name = cJSON_GetStringValue(json_get(params, "name"));
     const cJSON *arguments = json_get(params, "arguments");
-    const cJSON *token = json_get(json_get(params, "_meta"), "progressToken");
+    const char *token = id_of(line, json_get(json_get(params, "_meta"), "progressToken"));
     struct text error = {0};
     const struct tool *tool = name != NULL ? tools_find(name, &error) : NULL;
     if (tool == NULL) {
@@ -86,7 +103,7 @@ static void call_tool(struct calls *calls, struct owed_reply *reply, const cJSON
     } else if (arguments != NULL && !cJSON_IsNull(arguments) && !cJSON_IsObject(arguments)) {
         reply_fail(reply, ERROR_PARAMS, "arguments: expected an object, with a name for each argument");
     } else {
-        calls_add(calls, tool, arguments, is_id(token) ? token : NULL, reply);
+        calls_add(calls, tool, arguments, token, reply);
     }
     text_free(&error);
 }
@@ -117,7 +134,8 @@ static bool accept_version(struct owed_reply *reply, const cJSON *meta) {
     return true;
 }
 
-static void serve(struct calls *calls, struct owed_reply *reply, const char *method, const cJSON *params) {
+static void serve(struct calls *calls, const struct received_line *line, struct owed_reply *reply, const char *method,
+                  const cJSON *params) {
     if (calls->sender == SENDER_SCRIPT && (reply->is_stateless || strcmp(method, "initialize") == 0)) {
         calls->sender = SENDER_CLIENT;
     }
@@ -131,7 +149,7 @@ static void serve(struct calls *calls, struct owed_reply *reply, const char *met
     } else if (strcmp(method, "tools/list") == 0) {
         list_tools(reply);
     } else if (strcmp(method, "tools/call") == 0) {
-        call_tool(calls, reply, params);
+        call_tool(calls, line, reply, params);
     } else {
         reply_fail(reply, ERROR_METHOD,
                    "this server supports only these methods: initialize, server/discover, ping, tools/list and "
@@ -139,49 +157,73 @@ static void serve(struct calls *calls, struct owed_reply *reply, const char *met
     }
 }
 
-static void receive(struct calls *calls, const cJSON *message, struct batch *batch) {
+static void receive(struct calls *calls, const struct received_line *line, const cJSON *message, struct batch *batch) {
     const char *method = cJSON_GetStringValue(json_get(message, "method"));
-    const cJSON *id = json_get(message, "id"), *params = json_get(message, "params");
-    if (method != NULL && id == NULL) { /* a notification */
-        if (strcmp(method, "notifications/cancelled") == 0 && is_id(json_get(params, "requestId"))) {
-            calls_cancel(calls, json_get(params, "requestId"));
+    const cJSON *params = json_get(message, "params");
+    if (method != NULL && json_get(message, "id") == NULL) { /* a notification */
+        const char *cancelled = id_of(line, json_get(params, "requestId"));
+        if (strcmp(method, "notifications/cancelled") == 0 && cancelled != NULL) {
+            calls_cancel(calls, cancelled);
         }
         return;
     }
-    struct owed_reply *reply = reply_new(is_id(id) ? id : NULL, batch);
-    if (method == NULL || !is_id(id)) {
+    if (method == NULL && (json_get(message, "result") != NULL || json_get(message, "error") != NULL)) {
+        return; /* a response gets no answer */
+    }
+    const char *id = id_of(line, json_get(message, "id"));
+    struct owed_reply *reply = reply_new(id, batch);
+    if (method == NULL || id == NULL) {
         reply_fail(reply, ERROR_REQUEST, "expected a request with a method, and with a string or number as its id");
     } else if (accept_version(reply, json_get(params, "_meta"))) {
-        serve(calls, reply, method, params);
+        serve(calls, line, reply, method, params);
     }
 }
 
-/* cJSON accepts more than we do, so it often finds the id. With that, the client need not wait for its timeout. */
-static void refuse(const char *line, size_t length, const struct problem *problem) {
-    cJSON *message = cJSON_ParseWithLength(line, length);
-    const cJSON *id = json_get(message, "id");
-    char *text = memory_format("expected a line of JSON; column %u: %s", problem->column, problem->message);
-    reply_fail(reply_new(is_id(id) ? id : NULL, NULL), ERROR_PARSE, text);
-    free(text);
-    cJSON_Delete(message);
+/* Whether a reply can repeat these bytes as its id. JSON allows an escaped NUL, which our own strings cannot hold. */
+static bool is_id_text(const char *id, struct problems *problems) {
+    char *plain = arena_text(problems->arena, id);
+    for (char *nul = plain; (nul = strstr(nul, "\\u0000")) != NULL;) {
+        nul[strlen("\\u000")] = '1';
+    }
+    return strspn(id, "\"-0123456789") > 0 && json_check(plain, strlen(plain), 0, problems);
 }
 
-void protocol_receive(struct calls *calls, const char *line, size_t length) {
+/* The id of a line that is refused, as it was written; NULL: none. With it, the client need not wait for its timeout.
+ */
+static const char *find_id(const char *line, size_t length, struct problems *problems) {
+    struct json_pull pull = json_pull_of(line, length);
+    const char *id = NULL;
+    char key[8];
+    const bool is_object = json_pull_enter(&pull, '{');
+    while (is_object && json_pull_member(&pull, key, sizeof key)) {
+        json_pull_peek(&pull);
+        const char *begin = pull.at;
+        json_pull_skip(&pull);
+        if (id == NULL && strcmp(key, "id") == 0) {
+            id = arena_format(problems->arena, "%.*s", (int)(pull.at - begin), begin);
+        }
+    }
+    return id != NULL && pull.problem == NULL && is_id_text(id, problems) ? id : NULL;
+}
+
+void protocol_receive(struct calls *calls, const char *text, size_t length) {
     struct arena arena;
     arena_init(&arena, "a message", JSON_MOST_STORED_BYTES);
     struct problems problems = {.arena = &arena};
-    struct json_places places = {.arena = &arena, .is_stored = true};
-    cJSON *message = json_parse(line, length, problems_add_file(&problems, "message", false), &places, &problems);
+    struct received_line line = {.text = text, .places = {.arena = &arena, .is_stored = true}};
+    cJSON *message = json_parse(text, length, problems_add_file(&problems, "message", false), &line.places, &problems);
     if (message == NULL) {
-        refuse(line, length, &problems.items[0]);
+        const char *refusal = arena_format(&arena, "expected a line of JSON; column %u: %s", problems.items[0].column,
+                                           problems.items[0].message);
+        reply_fail(reply_new(find_id(text, length, &problems), NULL), ERROR_PARSE, refusal);
     } else if (cJSON_IsArray(message) && message->child != NULL) { /* version 2025-03-26 requires batches */
         struct batch *batch = batch_new();
         for (const cJSON *each = message->child; each != NULL; each = each->next) {
-            receive(calls, each, batch);
+            receive(calls, &line, each, batch);
         }
         batch_release(batch);
     } else {
-        receive(calls, message, NULL);
+        receive(calls, &line, message, NULL);
     }
     cJSON_Delete(message);
     arena_free_all(&arena);

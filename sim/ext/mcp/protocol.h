@@ -7,6 +7,6 @@
 #include "sim/ext/mcp/calls.h"
 
 /* Replies to one line of input, or adds it to `calls`. */
-void protocol_receive(struct calls *calls, const char *line, size_t length);
+void protocol_receive(struct calls *calls, const char *text, size_t length);
 
 #endif

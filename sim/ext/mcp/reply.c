@@ -1,7 +1,6 @@
 #include "sim/ext/mcp/reply.h"
 
 #include "sim/base/memory.h"
-#include "sim/format/json.h"
 #include "sim/spacelike.h"
 
 #include <errno.h>
@@ -48,10 +47,10 @@ void batch_release(struct batch *batch) {
     free(batch);
 }
 
-struct owed_reply *reply_new(const cJSON *id, struct batch *batch) {
+struct owed_reply *reply_new(const char *id, struct batch *batch) {
     struct owed_reply *reply = memory_new(1, sizeof *reply);
     if (id != NULL) {
-        json_print(id, &reply->id);
+        text_add(&reply->id, "%s", id);
     }
     if (batch != NULL) {
         batch->holders++;
@@ -64,12 +63,8 @@ struct owed_reply *reply_new(const cJSON *id, struct batch *batch) {
     return reply;
 }
 
-bool reply_is_for(const struct owed_reply *reply, const cJSON *id) {
-    struct text other = {0};
-    json_print(id, &other);
-    bool is_same = strcmp(reply->id.bytes, other.bytes) == 0;
-    text_free(&other);
-    return is_same;
+bool reply_is_for(const struct owed_reply *reply, const char *id) {
+    return strcmp(reply->id.bytes, id) == 0;
 }
 
 void reply_put_server(struct json_writer *json, const char *key) {

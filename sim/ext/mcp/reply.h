@@ -4,8 +4,6 @@
 
 #include "sim/format/json_write.h"
 
-#include <cjson/cJSON.h>
-
 enum reply_error {
     ERROR_PARSE = -32700,
     ERROR_REQUEST = -32600,
@@ -29,8 +27,8 @@ struct owed_reply {
     struct batch *batch;
 };
 
-struct owed_reply *reply_new(const cJSON *id, struct batch *batch); /* both may be NULL */
-bool reply_is_for(const struct owed_reply *reply, const cJSON *id);
+struct owed_reply *reply_new(const char *id, struct batch *batch); /* `id` is JSON; both may be NULL */
+bool reply_is_for(const struct owed_reply *reply, const char *id);
 
 /* Begin the object "result" or "error". The caller adds its members, and calls reply_send. */
 struct json_writer *reply_begin_result(struct owed_reply *reply);

@@ -47,7 +47,7 @@ static void take_reviewed_step(void *context, struct run_step *step) {
     struct text lines = {0};
     step_add_lines(&style, step, &lines);
     step_add_actor(&style, step->node, &reviewing->steps);
-    const int indent = step_columns(reviewing->steps.bytes + begins) + 4;
+    const int indent = (int)text_width(reviewing->steps.bytes + begins) + 4;
     text_add(&reviewing->steps, "  %.*s\n", (int)strcspn(lines.bytes, "\n"), lines.bytes);
     add_indented(line_after(lines.bytes), indent, &reviewing->steps);
     if (!step_is_idle(step)) {

@@ -41,7 +41,7 @@ static void add_steps(const struct run *run, const struct causes *causes, size_t
     int widest = 0;
     for (uint32_t i = 0; i < causes->count; i++) {
         step_add_actor(&style, causes->steps[i]->node, &actors[i]);
-        widest = step_columns(actors[i].bytes) > widest ? step_columns(actors[i].bytes) : widest;
+        widest = (int)text_width(actors[i].bytes) > widest ? (int)text_width(actors[i].bytes) : widest;
     }
     for (uint32_t i = 0; i < causes->count; i++) {
         const struct run_step *step = causes->steps[i];
@@ -49,7 +49,7 @@ static void add_steps(const struct run *run, const struct causes *causes, size_t
         char at[32];
         causes_add_step(run, step, &words);
         text_add(out, "  %10s  %s%*s  ", units_print_moment(at, sizeof at, step->at), actors[i].bytes,
-                 widest - step_columns(actors[i].bytes), "");
+                 widest - (int)text_width(actors[i].bytes), "");
         add_wrapped(words.bytes, (size_t)widest + 16, columns, out);
         if (step->number == causes->here) {
             out->length--; /* the line break */

@@ -9,14 +9,6 @@ void step_add_actor(const struct step_style *style, node_id node, struct text *o
     names_add(style->run, name, false, out);
 }
 
-int step_columns(const char *text) {
-    int count = 0;
-    for (; *text != '\0'; text++) {
-        count += ((unsigned char)*text & 0xc0) != 0x80;
-    }
-    return count;
-}
-
 bool step_is_idle(const struct run_step *step) {
     const bool has_effect = step->changes.length + step->notes.length + step->write_count + step->send_count > 0;
     return !has_effect && (step->kind == RUN_STEP_OTHER || text_is_same(step->input.bytes, "sync"));

@@ -17,7 +17,6 @@ struct step_style {
 void step_add_actor(const struct step_style *style, node_id node, struct text *out);
 /* Adds lines that end with a line break: the input; its changes; its writes; its messages; its notes. */
 void step_add_lines(const struct step_style *style, const struct run_step *step, struct text *out);
-int step_columns(const char *text); /* its characters */
 /* Whether it is a sync or the like that has no effect. Transcripts leave such steps out. */
 bool step_is_idle(const struct run_step *step);
 /* Whether the message is known never to reach its receiver. */

@@ -127,7 +127,7 @@ static void print_step(struct transcript *transcript, const struct run_step *ste
     struct text actor = {0}, lines = {0};
     step_add_actor(&transcript->style, step->node, &actor);
     step_add_lines(&transcript->style, step, &lines);
-    const int padding = transcript->actor_columns - step_columns(actor.bytes);
+    const int padding = transcript->actor_columns - (int)text_width(actor.bytes);
     const int time_columns = fprintf(transcript->to, "%10.6f s", (double)step->at / 1e9);
     fprintf(transcript->to, "  %s%*s  ", actor.bytes, padding > 0 ? padding : 0, "");
     for (const char *line = lines.bytes; *line != '\0'; line = strchr(line, '\n') + 1) {
@@ -154,7 +154,7 @@ void transcript_watch(void *context, struct run *run) {
     transcript->style = (struct step_style){.run = run, .has_fates = true};
     for (node_id node = 0; node < run->scenario->node_count; node++) {
         const bool is_shown = transcript->has_node == NULL || transcript->has_node[node];
-        const int columns = is_shown ? step_columns(names_node(run->scenario, node).text) : 0;
+        const int columns = is_shown ? (int)text_width(names_node(run->scenario, node).text) : 0;
         transcript->actor_columns = columns > transcript->actor_columns ? columns : transcript->actor_columns;
     }
     transcript->recorder =

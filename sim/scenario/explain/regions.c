@@ -32,14 +32,6 @@ static bool read_coordinates(const char *text, struct coordinates *at) {
            at->longitude >= -180 && at->longitude <= 180;
 }
 
-static int count_characters(const char *text) {
-    int count = 0;
-    for (; *text != '\0'; text++) {
-        count += ((unsigned char)*text & 0xc0) != 0x80;
-    }
-    return count;
-}
-
 bool explain_round_trips(const char *const *names, size_t count, struct text *out) {
     enum { TIME_WIDTH = 5 };
     assert(count <= EXPLAIN_MOST_REGIONS);
@@ -60,18 +52,18 @@ bool explain_round_trips(const char *const *names, size_t count, struct text *ou
                      close != NULL ? "\"?" : "");
             return false;
         }
-        widest = count_characters(names[i]) > widest ? count_characters(names[i]) : widest;
+        widest = (int)text_width(names[i]) > widest ? (int)text_width(names[i]) : widest;
     }
     cables_estimate(ends, (uint32_t)count, times);
     text_add(out, "Estimated round trips in ms:\n\n%*s", widest, "");
     for (size_t i = 0; i < count; i++) {
-        const int width = count_characters(names[i]);
+        const int width = (int)text_width(names[i]);
         text_add(out, "  %*s%s", width < TIME_WIDTH ? TIME_WIDTH - width : 0, "", names[i]);
     }
     for (size_t from = 0; from < count; from++) {
-        text_add(out, "\n%s%*s", names[from], widest - count_characters(names[from]), "");
+        text_add(out, "\n%s%*s", names[from], widest - (int)text_width(names[from]), "");
         for (size_t to = 0; to < count; to++) {
-            const int width = count_characters(names[to]);
+            const int width = (int)text_width(names[to]);
             text_add(out, "  %*.1f", width < TIME_WIDTH ? TIME_WIDTH : width,
                      (double)(from == to ? REGION_ROUND_TRIP : times[from * count + to]) / 1e6);
         }

@@ -96,62 +96,55 @@ static bool is_number(const char *text) {
     return *text != '\0' && text[strspn(text, "0123456789")] == '\0';
 }
 
-static bool are_numbers(const char *const fields[TABLE_MOST_COLUMNS], uint32_t count) {
-    for (uint32_t i = 0; i < count; i++) {
-        if (!is_number(fields[i])) {
-            return false;
-        }
+static uint32_t count_numbers(const struct csv_row *row) {
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < row->count; i++) {
+        count += is_number(row->cells[i].text);
     }
-    return count > 0;
+    return count;
 }
 
 /* Finds the columns by the names in the first line; false if it has no names. If only one of the two columns is named,
  * the adjacent column is taken as the other. */
-static bool find_columns(const char *const fields[TABLE_MOST_COLUMNS], uint32_t count, struct columns *columns) {
-    uint32_t found[] = {TABLE_MOST_COLUMNS, TABLE_MOST_COLUMNS, TABLE_MOST_COLUMNS};
-    for (uint32_t i = 0; i < count; i++) {
-        enum role role = role_of(fields[i]);
-        found[role] = found[role] == TABLE_MOST_COLUMNS ? i : found[role];
+static bool find_columns(const struct csv_row *row, struct columns *columns) {
+    uint32_t found[] = {UINT32_MAX, UINT32_MAX, UINT32_MAX};
+    for (uint32_t i = 0; i < row->count; i++) {
+        enum role role = role_of(row->cells[i].text);
+        found[role] = found[role] == UINT32_MAX ? i : found[role];
     }
     uint32_t follower = found[ROLE_OF_FOLLOWER], followee = found[ROLE_OF_FOLLOWEE];
-    if ((follower == TABLE_MOST_COLUMNS && followee == TABLE_MOST_COLUMNS) || (count > 0 && *fields[0] == '{')) {
+    if ((follower == UINT32_MAX && followee == UINT32_MAX) || *csv_text(row, 0) == '{') {
         return false; /* no names, or a line of JSON */
     }
-    columns->follower = follower != TABLE_MOST_COLUMNS ? follower : followee == 0 ? 1 : 0;
-    columns->followee = followee != TABLE_MOST_COLUMNS ? followee : follower == 0 ? 1 : 0;
+    columns->follower = follower != UINT32_MAX ? follower : followee == 0 ? 1 : 0;
+    columns->followee = followee != UINT32_MAX ? followee : follower == 0 ? 1 : 0;
     return true;
 }
 
-/* Whether the line has names above columns of numbers: "id_1,id_2" is not an edge. */
-static bool is_header(const char *const first[TABLE_MOST_COLUMNS], uint32_t count, const char *next) {
-    const char *fields[TABLE_MOST_COLUMNS];
-    char copy[1000];
-    for (uint32_t i = 0; i < count; i++) {
-        if (is_number(first[i])) {
-            return false;
-        }
-    }
-    size_t length = strcspn(next, "\r\n");
-    if (length >= sizeof copy) {
-        return false;
-    }
-    memcpy(copy, next, length);
-    copy[length] = '\0';
-    uint32_t next_count = table_fields(copy, table_separator(copy), fields);
-    return next_count == count && are_numbers(fields, next_count);
+/* Whether the row has names above columns of numbers: "id_1,id_2" is not an edge. */
+static bool is_header(const struct csv_row *first, const char *next) {
+    struct csv_row second = {0};
+    csv_read_row(&next, csv_separator(next), &second);
+    const bool is_it =
+        count_numbers(first) == 0 && second.count == first->count && count_numbers(&second) == first->count;
+    csv_row_free(&second);
+    return is_it;
 }
 
-/* The problem with a line of these fields; NULL: none. */
-static const char *problem_of(const char *const fields[TABLE_MOST_COLUMNS], uint32_t count,
-                              const struct columns *columns) {
-    if (columns->count != 0 && count != columns->count) {
+/* The problem with this row; NULL: none. */
+static const char *problem_of(const struct csv_row *row, const struct columns *columns) {
+    if (row->open_quote != NULL) {
+        return "has a quote that is never closed; expected another \"";
+    }
+    if (columns->count != 0 && row->count != columns->count) {
         return "has a different number of fields than the previous line, like a list of neighbours; expected one edge "
                "per line, such as \"12,7\": 12 follows 7";
     }
     for (uint32_t i = 0; i < 2; i++) {
-        uint32_t column = i == 0 ? columns->follower : columns->followee;
-        const char *name = column < count ? fields[column] : "";
-        bool is_list = strpbrk(name, columns->separator == ',' ? "\t" : ",\t") != NULL;
+        const uint32_t column = i == 0 ? columns->follower : columns->followee;
+        const char *name = csv_text(row, column), *at = column < row->count ? row->cells[column].at : "";
+        const bool has_tab = memchr(at, '\t', strnlen(at, strlen(name))) != NULL;
+        const bool is_list = has_tab || (columns->separator != ',' && strchr(name, ',') != NULL);
         if (is_list || name[strspn(name, "|-<>=:{}[]\",;")] == '\0' || *name == '{') {
             return "is not an edge; expected two users, such as \"12,7\": 12 follows 7";
         }
@@ -161,42 +154,47 @@ static const char *problem_of(const char *const fields[TABLE_MOST_COLUMNS], uint
 
 #define NAMELESS "does not say which user is the follower; expected columns named \"follower\" and \"followee\""
 
-static void read_edge_lines(struct edges *edges, char *text, uint32_t file) {
-    struct problems *problems = &edges->reader->source->problems;
-    struct columns columns = {.follower = 0, .followee = 1};
-    uint32_t number = 0;
-    bool is_first = true;
-    for (char *line = table_next_line(&text); line != NULL; line = table_next_line(&text)) {
-        const char *fields[TABLE_MOST_COLUMNS], *problem;
-        number++;
-        if (table_is_empty(line)) {
+static void refuse_row(struct edges *edges, uint32_t file, const char *text, const char *row, const char *problem) {
+    struct text_place place = {text, 1, 1};
+    const size_t length = strcspn(row, "\r\n");
+    text_place_advance(&place, row);
+    problems_add(&edges->reader->source->problems, file, place.line, 1, "\"%.*s\" %s", length < 60 ? (int)length : 60,
+                 row, problem);
+}
+
+/* The separator of the first line that is neither empty nor a comment. */
+static char first_separator(const char *text, struct csv_row *row) {
+    while (csv_next_row(&text, '\n', row)) {
+        const char *line = row->cells[0].text;
+        if (line[strspn(line, ",; ")] != '\0') {
+            return csv_separator(row->cells[0].at);
+        }
+    }
+    return ',';
+}
+
+static void read_edge_lines(struct edges *edges, const char *text, uint32_t file) {
+    struct csv_row row = {0};
+    struct columns columns = {.follower = 0, .followee = 1, .separator = first_separator(text, &row)};
+    const char *at = text, *problem = NULL;
+    for (bool is_first = true; problem == NULL && csv_next_row(&at, columns.separator, &row); is_first = false) {
+        const bool has_names = is_first && is_header(&row, at);
+        if (is_first && (find_columns(&row, &columns) || (row.count == 2 && has_names))) {
             continue;
         }
-        columns.separator = is_first ? table_separator(line) : columns.separator;
-        uint32_t count = table_fields(line, columns.separator, fields);
-        if (is_first) {
-            is_first = false;
-            if (find_columns(fields, count, &columns) || (count == 2 && is_header(fields, count, text))) {
-                continue;
-            }
-            columns.count = count;
+        columns.count = is_first ? row.count : columns.count;
+        problem = has_names && row.count > 2 ? NAMELESS : problem_of(&row, &columns);
+        if (problem == NULL) {
+            add_edge(edges, csv_text(&row, columns.follower), csv_text(&row, columns.followee));
         }
-        problem =
-            number == 1 && count > 2 && is_header(fields, count, text) ? NAMELESS : problem_of(fields, count, &columns);
-        if (problem != NULL) {
-            struct text shown = {0};
-            for (uint32_t i = 0; i < count; i++) {
-                text_add(&shown, "%s%s", i == 0 ? "" : columns.separator == ' ' ? " " : ", ", fields[i]);
-            }
-            problems_add(problems, file, number, 1, "\"%.60s\" %s", shown.bytes, problem);
-            text_free(&shown);
-            return;
-        }
-        add_edge(edges, fields[columns.follower], fields[columns.followee]);
     }
-    if (edges->edge_count == 0) {
-        problems_add(problems, file, 1, 1, "found no edge; expected \"follower,followee\" in each line");
+    if (problem != NULL) {
+        refuse_row(edges, file, text, row.cells[0].at, problem);
+    } else if (edges->edge_count == 0) {
+        problems_add(&edges->reader->source->problems, file, 1, 1,
+                     "found no edge; expected \"follower,followee\" in each line");
     }
+    csv_row_free(&row);
 }
 
 static void read_edge_file(struct edges *edges, const cJSON *item) {

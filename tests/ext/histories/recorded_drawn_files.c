@@ -383,9 +383,7 @@ void drawn_syntax(struct drawn *drawn, struct draw draw, enum format format, boo
     out->length = 0;
     int count = drawn_chance(drawn, 3) ? 0 : 1 + drawn_below(drawn, has_events ? 5 : 2);
     drawn_say(drawn, out,
-              has_events && drawn_chance(drawn, 15)
-                  ? "<\xef\xbb\xbf|\xef\xbb\xbf|\xef\xbb\xbe|\n| ,\t|; 1 :ok :read 2\n|\n[] >"
-                  : "");
+              has_events && drawn_chance(drawn, 15) ? "<||\xef\xbb\xbe|\n| ,\t|; 1 :ok :read 2\n|\n[] >" : "");
     if (format == FORMAT_TABLE) {
         add_table(drawn, count);
         count = 0;

@@ -29,9 +29,9 @@ static const struct {
                                                        "\t\r\010\f\"\\/'z\"")},
     {EDN("\"\\u0041\\u007f\\u0080\\u00e9\\u07ff\\u0800\\u20ac\\uffff\\ud83d\\uDE00\""),
      VALUE("\"A\177\302\200\303\251\337\277\340\240\200\342\202\254\357\277\277\360\237\230\200\"")},
-    {EDN("\"\\ud83d\\u0041 \\ud83dx \\udc00\""), VALUE("\"\355\240\275A \355\240\275x \355\260\200\"")},
+    {EDN("\"\\ud83d\\u0041 \\ud83dx \\udc00\""), VALUE("\"\\ud83dA \\ud83dx \\udc00\"")},
     {EDN("\"\\ud800\\udc00\\udbff\\udfff\\ud83d\\ue000\""),
-     VALUE("\"\360\220\200\200\364\217\277\277\355\240\275\356\200\200\"")},
+     VALUE("\"\360\220\200\200\364\217\277\277\\ud83d\356\200\200\"")},
     {EDN("\"two\n"
          "lines\""),
      VALUE("\"two\n"
@@ -142,8 +142,7 @@ static const struct {
     {" \n"
      "\t,\r",
      "1:1: the file is empty; a history without operations is []"},
-    {"\357\273\277{:process 0, :type :ok, :f :read, :value 1}", VALUE("1")},
-    {"\357\273\277", "1:1: the file is empty; a history without operations is []"},
+    {"", "1:1: the file is empty; a history without operations is []"},
     {"hello world", "1:1: " NO_OPERATION},
     {"\n"
      "\n"
@@ -185,57 +184,61 @@ static const struct {
     {"Some words (x_1), more.", "1:1: " NO_OPERATION},
     {"a", "1:1: " NO_OPERATION},
     {",a\n", "1:2: " NO_OPERATION},
-    {"a,,b\n", "1:1: " NO_OPERATION},
+    {"; a comment, in EDN\n[]", ""},
+    {"," HEADER ",\n"
+     "0,0,1,write,7,5,0,0,100,200,ok,\n",
+     "line 2: process 1 write key 7 5 [1-2]\n"},
     {"1,2\n", "1:1: " NO_OPERATION},
     {"a,2\n", "1:1: " NO_OPERATION},
     {HEADER "\n"
             "0,1,transaction,7,5,0,0,100,200,ok\n",
-     "2:5: to check transactions, use transactions.edn, which is next to this table"},
+     "2:5: kind: found \"transaction\"; expected another kind; to check transactions, use transactions.edn, which is "
+     "next to this table"},
     {HEADER "\n"
             "0,1,frob,7,5,0,0,100,200,ok\n",
-     "2:5: expected read, write, cas, increment, append or request"},
+     "2:5: kind: found \"frob\"; expected read, write, cas, increment, append or request"},
     {HEADER "\n"
             "0,1,write,7,5,0,0,100,200,done\n",
-     "2:27: expected ok, fail or info"},
+     "2:27: outcome: found \"done\"; expected ok, fail or info"},
     {HEADER "\n"
             "0,1,write,7,5,0,0,100\n",
      "2:1: the line ends before its column \"completed_ns\""},
     {HEADER "\n"
             "0,,write,7,5,0,0,100,200,ok\n",
-     "2:3: expected a whole number"},
+     "2:3: process: found \"\"; expected a whole number"},
     {HEADER "\n"
             "0,1x,write,7,5,0,0,100,200,ok\n",
-     "2:3: expected a whole number"},
+     "2:3: process: found \"1x\"; expected a whole number"},
     {HEADER "\n"
             "0,1,write,18446744073709551616,5,0,0,100,200,ok\n",
-     "2:11: expected a whole number"},
+     "2:11: key: found \"18446744073709551616\"; expected a whole number from 0 to 18446744073709551615"},
     {HEADER "\n"
             "0,1,write,7,9223372036854775808,0,0,100,200,ok\n",
-     "2:13: expected a whole number"},
+     "2:13: value: found \"9223372036854775808\"; expected a whole number"},
     {HEADER "\n"
             "0,1,write,7,5,x,0,100,200,ok\n",
-     "2:15: expected a whole number"},
+     "2:15: expected: found \"x\"; expected a whole number"},
     {HEADER "\n"
             "0,1,write,7,5,0,,100,200,ok\n",
-     "2:17: expected a whole number"},
+     "2:17: result: found \"\"; expected a whole number"},
     {HEADER "\n"
-            "0,1,write,7,5,0,0,00000000000000000000000000000100,200,ok\n",
-     "2:19: expected a whole number"},
+            "0,1,write,7,5,0,0,1.19493E+11,200,ok\n",
+     "2:19: invoked_ns: found \"1.19493E+11\"; expected a whole number with all its digits, not a rounded one"},
     {HEADER "\n"
             "0,1,write,7,5,0,0,0000000000000000000000000000100,200,ok\n",
      "line 2: process 1 write key 7 5 [1-2]\n"},
     {HEADER "\n"
             "0,1,write,7,5,0,0,100,2x,ok\n",
-     "2:23: expected a whole number"},
+     "2:23: completed_ns: found \"2x\"; expected a whole number"},
     {HEADER "\n"
             "0,1,write,7,5,0,0,100,99,ok\n",
-     "2:23: an operation with ok or fail has a completion time after its invocation"},
+     "2:23: completed_ns: found \"99\"; expected a time after the invocation, because the outcome is ok or fail"},
     {HEADER "\n"
             "0,1,write,7,5,0,0,100,99,info\n",
      "line 2: process 1 write key 7 5, outcome unknown [1-?]\n"},
     {HEADER "\n"
             "0,1,write,7,5,0,0,100,,fail\n",
-     "2:23: an operation with ok or fail has a completion time after its invocation"},
+     "2:23: completed_ns: found \"\"; expected a time after the invocation, because the outcome is ok or fail"},
     {HEADER "\n"
             "0,1,write,7,5,0,0,100,100,ok\n",
      "line 2: process 1 write key 7 5 [1-2]\n"},

@@ -1,13 +1,13 @@
 #include "viz/run/saved/saved_run.h"
 
 #include "sim/base/memory.h"
+#include "sim/format/csv.h"
 #include "sim/format/file.h"
 #include "sim/scenario/corrections.h"
 #include "sim/scenario/designs.h"
 #include "viz/run/saved/saved_summary.h"
 #include "viz/run/saved/saved_timeline.h"
 
-#include <errno.h>
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -28,14 +28,24 @@ static bool has_file(const struct saved_run *saved, const char *name) {
     return is_there;
 }
 
-/* Reads the whole file, and appends a NUL. */
-static bool read_file(const struct saved_run *saved, const char *name, struct text *bytes, struct text *error) {
+static bool read_table(struct saved_run *saved, const char *name, const char *const *columns,
+                       void (*take)(struct saved_run *, struct csv_table *, struct facts *), struct facts *facts,
+                       struct text *error) {
     struct text path = {0};
+    const char *problem;
+    size_t length;
     path_of(saved, name, &path);
-    bool is_good = file_read_bytes(path.bytes, SIZE_MAX, bytes);
-    if (!is_good) {
-        text_add(error, "%s: %s; expected a file written by spacelike run --out\n", path.bytes, strerror(errno));
+    char *text = file_read(path.bytes, SIZE_MAX / 4, &length, &problem);
+    bool is_good = text != NULL;
+    if (is_good) {
+        struct csv_table table;
+        csv_table_open(&table, text, length, columns);
+        take(saved, &table, facts);
+        is_good = csv_table_close(&table, path.bytes, error);
+    } else {
+        text_add(error, "%s: %s; expected a file written by spacelike run --out\n", path.bytes, problem);
     }
+    free(text);
     text_free(&path);
     return is_good;
 }
@@ -177,87 +187,54 @@ void saved_run_free(struct saved_run *saved) {
 
 /* ---- Operations ---- */
 
-enum { COLUMNS = 13, OF_KIND = 2, OF_INVOKED = 7, OF_COMPLETED = 8, OF_OUTCOME = 9, OF_SERVED_BY = 11 };
-
-/* Splits a line at its commas; false if the number of fields is wrong. */
-static bool cut(char *line, char *fields[COLUMNS]) {
-    uint32_t count = 0;
-    for (char *at = line; at != NULL; count++) {
-        char *comma = strchr(at, ',');
-        if (count == COLUMNS) {
-            return false;
-        }
-        fields[count] = at;
-        if (comma != NULL) {
-            *comma++ = '\0';
-        }
-        at = comma;
-    }
-    return count == COLUMNS;
-}
+enum { OF_PROCESS, OF_KIND, OF_INVOKED, OF_COMPLETED, OF_OUTCOME, OF_SERVED_BY };
+static const char *const operation_columns[] = {"process", "kind",      "invoked_ns", "completed_ns",
+                                                "outcome", "served_by", NULL};
 
 /* Empty: never. */
-static bool take_time(const char *field, sim_time *time) {
-    char *end;
-    *time = field[0] != '\0' ? (sim_time)strtoll(field, &end, 10) : SIM_NEVER;
-    return field[0] == '\0' || (*end == '\0' && *time >= 0);
+static bool take_time(struct csv_table *table, uint32_t column, sim_time *time) {
+    uint64_t number = SIM_NEVER;
+    const bool is_good =
+        *csv_table_text(table, column) == '\0' || csv_table_unsigned(table, column, INT64_MAX, &number);
+    *time = (sim_time)number;
+    return is_good;
 }
 
-static bool take_operation(char *line, const struct facts *facts, struct operation *operation) {
-    char *fields[COLUMNS];
+static bool take_operation(struct csv_table *table, const struct facts *facts, struct operation *operation) {
     bool has_kind = false, has_outcome = false;
-    if (!cut(line, fields)) {
-        return false;
-    }
-    operation->is_expiry = strcmp(fields[OF_KIND], EXPIRY_NAME) == 0;
-    if (operation->is_expiry) {
-        return true;
-    }
+    int64_t process = 0;
     for (int kind = 0; kind < OPERATION_COUNT && !has_kind; kind++) {
         const char *name = operation_name((enum operation_kind)kind);
-        has_kind = name != NULL && strcmp(name, fields[OF_KIND]) == 0;
+        has_kind = name != NULL && strcmp(name, csv_table_text(table, OF_KIND)) == 0;
         operation->kind = (uint8_t)kind;
     }
     for (int outcome = OUTCOME_OK; outcome <= OUTCOME_INFO && !has_outcome; outcome++) {
-        has_outcome = strcmp(outcome_name((enum outcome)outcome), fields[OF_OUTCOME]) == 0;
+        has_outcome = strcmp(outcome_name((enum outcome)outcome), csv_table_text(table, OF_OUTCOME)) == 0;
         operation->outcome = (uint8_t)outcome;
     }
-    operation->process = (uint32_t)strtoul(fields[1], NULL, 10);
-    bool has_times = take_time(fields[OF_INVOKED], &operation->invoked) &&
-                     take_time(fields[OF_COMPLETED], &operation->completed) &&
-                     operation->invoked <= operation->completed;
-    operation->served_by = saved_node(facts, fields[OF_SERVED_BY]);
-    return has_kind && has_outcome && has_times;
+    const bool has_numbers = csv_table_integer(table, OF_PROCESS, &process) &&
+                             take_time(table, OF_INVOKED, &operation->invoked) &&
+                             take_time(table, OF_COMPLETED, &operation->completed);
+    operation->process = (uint32_t)process;
+    operation->served_by = saved_node(facts, csv_table_text(table, OF_SERVED_BY));
+    return has_numbers && (has_kind || csv_table_fail(table, OF_KIND, "a kind of operation, such as read")) &&
+           (has_outcome || csv_table_fail(table, OF_OUTCOME, "ok, fail or info")) &&
+           (operation->invoked <= operation->completed ||
+            csv_table_fail(table, OF_COMPLETED, "a time after the invocation"));
 }
 
-static bool take_operations(struct saved_run *saved, struct facts *facts, struct text *error) {
-    struct text bytes = {0};
-    uint32_t number_of_line = 1, capacity = 0;
-    bool is_good = read_file(saved, "ops.csv", &bytes, error);
-    char *line = is_good ? bytes.bytes + strcspn(bytes.bytes, "\n") : NULL;
-    while (is_good && *line != '\0' && line[1] != '\0') {
-        char *start = line + 1;
-        line = start + strcspn(start, "\n");
-        bool is_last = *line == '\0';
-        *line = '\0';
-        number_of_line++;
-        if (facts->operation_count == capacity) {
-            capacity = capacity == 0 ? 1024 : 2 * capacity;
-            saved->operations = memory_resize(saved->operations, capacity, sizeof *saved->operations);
+static void take_operations(struct saved_run *saved, struct csv_table *table, struct facts *facts) {
+    uint32_t capacity = 0;
+    while (csv_table_next(table)) {
+        struct operation operation = {0};
+        const bool is_of_client = strcmp(csv_table_text(table, OF_KIND), EXPIRY_NAME) != 0;
+        if (is_of_client && take_operation(table, facts, &operation)) {
+            saved->operations =
+                memory_reserve(saved->operations, facts->operation_count, &capacity, sizeof *saved->operations);
+            saved->operations[facts->operation_count++] = operation;
         }
-        struct operation *operation = &saved->operations[facts->operation_count++];
-        memset(operation, 0, sizeof *operation);
-        if (!take_operation(start, facts, operation)) {
-            text_add(error, "%s/ops.csv:%u:1: expected an operation, with %d fields\n", saved->folder, number_of_line,
-                     COLUMNS);
-            is_good = false;
-        }
-        facts->operation_count -= operation->is_expiry; /* not an operation of a client */
-        *line = is_last ? '\0' : '\n';
     }
     facts->operations = saved->operations;
-    text_free(&bytes);
-    return is_good;
 }
 
 /* ---- The rest ---- */
@@ -272,36 +249,34 @@ static void take_duration(double slice_s, struct facts *facts) {
     }
 }
 
-/* The last column of the series has the stale reads. */
-static bool take_series(const struct saved_run *saved, struct facts *facts, struct text *error) {
-    struct text bytes = {0};
-    bool is_good = read_file(saved, "series.csv", &bytes, error);
-    uint32_t lines = 0;
-    for (const char *at = bytes.bytes; is_good && *at != '\0'; at++) {
-        lines += *at == '\n';
-    }
-    facts->stale = memory_new(lines + 1, sizeof *facts->stale);
-    char *save = NULL, *line = is_good ? strtok_r(bytes.bytes, "\n", &save) : NULL;
-    while (line != NULL && (line = strtok_r(NULL, "\n", &save)) != NULL) {
-        if (facts->stale_count == 1) {
-            take_duration(strtod(line, NULL), facts);
+enum { OF_FROM, OF_STALE_READS };
+static const char *const series_columns[] = {"from_s", "stale_reads", NULL};
+
+static void take_series(struct saved_run *saved, struct csv_table *table, struct facts *facts) {
+    (void)saved;
+    uint32_t capacity = 0;
+    uint64_t stale;
+    while (csv_table_next(table) && csv_table_unsigned(table, OF_STALE_READS, UINT32_MAX, &stale)) {
+        char *end;
+        const double from_s = strtod(csv_table_text(table, OF_FROM), &end);
+        if (*end != '\0') {
+            csv_table_fail(table, OF_FROM, "seconds with a decimal point");
+        } else if (facts->stale_count == 1) {
+            take_duration(from_s, facts);
         }
-        const char *last = strrchr(line, ',');
-        facts->stale[facts->stale_count++] = last != NULL ? (uint32_t)strtoul(last + 1, NULL, 10) : 0;
+        facts->stale = memory_reserve(facts->stale, facts->stale_count, &capacity, sizeof *facts->stale);
+        facts->stale[facts->stale_count++] = (uint32_t)stale;
     }
-    text_free(&bytes);
-    return is_good;
 }
 
-/* A line of pages.csv begins with the index of the load, its user, its region and the number of missing posts. */
-static bool take_page(const char *line, struct saved_run *saved, const struct facts *facts) {
-    struct judged_pages *pages = &saved->pages;
-    const uint64_t index = strtoull(line, NULL, 10);
-    const char *comma = strchr(line, ',');
-    for (int i = 0; i < 2 && comma != NULL; i++) {
-        comma = strchr(comma + 1, ',');
-    }
-    if (comma == NULL || index >= facts->operation_count || facts->operations[index].kind != OP_LOAD) {
+enum { OF_INDEX, OF_MISSING };
+static const char *const page_columns[] = {"index", "missing", NULL};
+
+static bool take_page(struct csv_table *table, struct judged_pages *pages, const struct facts *facts) {
+    uint64_t index, missing;
+    if (!csv_table_unsigned(table, OF_INDEX, UINT64_MAX, &index) ||
+        !csv_table_unsigned(table, OF_MISSING, UINT64_MAX, &missing) || index >= facts->operation_count ||
+        facts->operations[index].kind != OP_LOAD) {
         return false;
     }
     const struct operation *load = &facts->operations[index];
@@ -309,40 +284,29 @@ static bool take_page(const char *line, struct saved_run *saved, const struct fa
         return false;
     }
     pages->items = memory_grow(pages->items, pages->count, sizeof *pages->items);
-    pages->items[pages->count++] =
-        (struct judged_page){.load = load, .has[PAGE_STALE] = strtoull(comma + 1, NULL, 10) > 0};
+    pages->items[pages->count++] = (struct judged_page){.load = load, .has[PAGE_STALE] = missing > 0};
     return true;
 }
 
 /* A large feed saves only some of its operations, so that its pages cannot be found. Then there are none. */
-static bool take_pages(struct saved_run *saved, struct facts *facts, struct text *error) {
-    struct text bytes = {0};
-    const bool is_good = read_file(saved, "pages.csv", &bytes, error);
+static void take_pages(struct saved_run *saved, struct csv_table *table, struct facts *facts) {
     bool are_found = true;
-    char *save = NULL;
-    const char *line = is_good ? strtok_r(bytes.bytes, "\n", &save) : NULL;
-    while (are_found && line != NULL && (line = strtok_r(NULL, "\n", &save)) != NULL) {
-        are_found = take_page(line, saved, facts);
+    while (are_found && csv_table_next(table)) {
+        are_found = take_page(table, &saved->pages, facts);
     }
     facts->pages = are_found && saved->pages.count > 0 ? &saved->pages : NULL;
-    text_free(&bytes);
-    return is_good;
 }
 
-static bool take_timeline(const struct saved_run *saved, struct facts *facts, struct text *error) {
+static void take_marks(struct saved_run *saved, struct csv_table *table, struct facts *facts) {
+    saved_timeline_read(saved->timeline.tree, table, facts);
+}
+
+static bool take_timeline(struct saved_run *saved, struct facts *facts, struct text *error) {
     if (saved->timeline.tree == NULL) {
         facts->marks = saved_marks_of_operations(saved->summary.tree, facts);
         return true;
     }
-    struct text bytes = {0};
-    const bool is_read = read_file(saved, "timeline.csv", &bytes, error);
-    const uint32_t damaged = is_read ? saved_timeline_read(saved->timeline.tree, bytes.bytes, facts) : 0;
-    if (damaged != 0) {
-        text_add(error, "%s/timeline.csv:%u:1: expected the next request, with 7 whole numbers\n", saved->folder,
-                 damaged);
-    }
-    text_free(&bytes);
-    return is_read && damaged == 0;
+    return read_table(saved, "timeline.csv", saved_timeline_columns, take_marks, facts, error);
 }
 
 static bool saved_metric(const void *context, const char *name, double *value) {
@@ -357,7 +321,8 @@ static bool saved_metric(const void *context, const char *name, double *value) {
 }
 
 static bool take_files(struct saved_run *saved, struct facts *facts, struct text *error) {
-    if (!take_operations(saved, facts, error) || !take_series(saved, facts, error)) {
+    if (!read_table(saved, "ops.csv", operation_columns, take_operations, facts, error) ||
+        !read_table(saved, "series.csv", series_columns, take_series, facts, error)) {
         return false;
     }
     if (!saved_has_same_clients(saved->summary.tree, facts)) {
@@ -365,7 +330,8 @@ static bool take_files(struct saved_run *saved, struct facts *facts, struct text
     }
     saved_take_events(saved->summary.tree, facts);
     facts_take_hanging(facts);
-    return take_timeline(saved, facts, error) && (!has_file(saved, "pages.csv") || take_pages(saved, facts, error));
+    return take_timeline(saved, facts, error) &&
+           (!has_file(saved, "pages.csv") || read_table(saved, "pages.csv", page_columns, take_pages, facts, error));
 }
 
 struct facts *saved_run_facts(struct saved_run *saved, const struct run *run, struct text *error) {

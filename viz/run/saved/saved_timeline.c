@@ -185,21 +185,21 @@ static void take_lane_stops(const cJSON *list, struct request_marks *marks) {
     }
 }
 
-static bool take_mark(const char *line, struct request_marks *marks) {
+const char *const saved_timeline_columns[] = {"invoked_ns", "took_ns", "weight", "lane",
+                                              "outcome",    "group",   "stale",  NULL};
+
+static void take_mark(struct csv_table *table, struct request_marks *marks) {
     enum { INVOKED, TOOK, WEIGHT, LANE, OUTCOME, GROUP, STALE, COLUMNS };
-    const int64_t most[COLUMNS] = {INT64_MAX,   INT64_MAX,    UINT32_MAX, marks->lane_count - 1,
-                                   MARK_WAITED, GROUP_WRITES, 1};
-    int64_t fields[COLUMNS];
-    for (int i = 0; i < COLUMNS; i++) {
-        char *end;
-        fields[i] = strtoll(line, &end, 10);
-        if (*line < '0' || *line > '9' || fields[i] > most[i] || (i < STALE && *end != ',')) {
-            return false;
+    const uint64_t most[COLUMNS] = {INT64_MAX,   INT64_MAX,    UINT32_MAX, marks->lane_count - 1,
+                                    MARK_WAITED, GROUP_WRITES, 1};
+    uint64_t fields[COLUMNS];
+    for (uint32_t i = 0; i < COLUMNS; i++) {
+        if (!csv_table_unsigned(table, i, most[i], &fields[i])) {
+            return;
         }
-        line = end + 1;
     }
-    const struct request_mark mark = {.invoked = fields[INVOKED],
-                                      .took_s = (float)fact_seconds(fields[TOOK]),
+    const struct request_mark mark = {.invoked = (sim_time)fields[INVOKED],
+                                      .took_s = (float)fact_seconds((sim_time)fields[TOOK]),
                                       .weight = (uint32_t)fields[WEIGHT],
                                       .lane = (uint8_t)fields[LANE],
                                       .outcome = (uint8_t)fields[OUTCOME],
@@ -207,33 +207,26 @@ static bool take_mark(const char *line, struct request_marks *marks) {
     if (fields[STALE] != 0) {
         marks->stale = memory_grow(marks->stale, marks->stale_count, sizeof *marks->stale);
         marks->stale[marks->stale_count++] = mark;
-        return true;
+    } else if (marks->count > 0 && mark.invoked < marks->items[marks->count - 1].invoked) {
+        csv_table_fail(table, INVOKED, "requests in the order of their starts");
+    } else {
+        marks->items = memory_grow(marks->items, marks->count, sizeof *marks->items);
+        marks->items[marks->count++] = mark;
     }
-    if (marks->count > 0 && mark.invoked < marks->items[marks->count - 1].invoked) {
-        return false;
-    }
-    marks->items = memory_grow(marks->items, marks->count, sizeof *marks->items);
-    marks->items[marks->count++] = mark;
-    return true;
 }
 
-uint32_t saved_timeline_read(const cJSON *root, const char *csv, struct facts *facts) {
+void saved_timeline_read(const cJSON *root, struct csv_table *marks, struct facts *facts) {
     take_story(root, &facts->story);
     take_leaders(json_get(root, "leaders"), facts);
     take_faults(json_get(root, "faults"), facts);
     if (cJSON_GetArraySize(json_get(root, "lanes")) == 0) {
-        return 0;
+        return;
     }
     facts->marks = memory_new(1, sizeof *facts->marks);
     facts->marks->knows_staleness = cJSON_IsTrue(json_get(root, "knows_staleness"));
     take_lanes(json_get(root, "lanes"), facts->marks);
     take_lane_stops(json_get(root, "stops"), facts->marks);
-    uint32_t number = 1;
-    for (const char *end = strchr(csv, '\n'); end != NULL && end[1] != '\0'; end = strchr(end + 1, '\n')) {
-        number++;
-        if (!take_mark(end + 1, facts->marks)) {
-            return number;
-        }
+    while (csv_table_next(marks)) {
+        take_mark(marks, facts->marks);
     }
-    return 0;
 }

@@ -3,6 +3,7 @@
 #ifndef VIZ_RUN_SAVED_TIMELINE_H
 #define VIZ_RUN_SAVED_TIMELINE_H
 
+#include "sim/format/csv.h"
 #include "sim/format/json.h"
 #include "viz/run/facts.h"
 
@@ -10,8 +11,10 @@ enum { SAVED_TIMELINE_FORMAT = 1 };
 
 void saved_timeline_write(struct run *run, const struct run_account *account, struct text *json, struct text *csv);
 
-/* Adds them to facts that have their nodes and faults, but no marks. `root` must outlive the facts. Returns the number
- * of the first damaged line of `csv`, or 0. */
-uint32_t saved_timeline_read(const cJSON *root, const char *csv, struct facts *facts);
+extern const char *const saved_timeline_columns[];
+
+/* Adds them to facts that have their nodes and faults, but no marks. `root` must outlive the facts. `marks` is
+ * timeline.csv, opened with the columns above; it gets any problem. */
+void saved_timeline_read(const cJSON *root, struct csv_table *marks, struct facts *facts);
 
 #endif

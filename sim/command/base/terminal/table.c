@@ -1,6 +1,7 @@
 #include "sim/command/base/terminal/table.h"
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "sim/command/base/terminal/terminal.h"
 
 #include <stdarg.h>
@@ -25,17 +26,17 @@ void table_end_row(struct table *table) {
     table->row_ends[table->row_count++] = table->cell_count;
 }
 
-/* Counts characters, not bytes: UTF-8 continuation bytes and terminal marks take no width. */
+/* Terminal marks take no width. */
 static int width_of(const char *text) {
-    int width = 0;
-    for (; *text != '\0'; text++) {
+    size_t width = 0;
+    while (*text != '\0') {
         if ((unsigned char)*text == TERMINAL_MARK && text[1] != '\0') {
-            text++;
+            text += 2;
         } else {
-            width += ((unsigned char)*text & 0xc0) != 0x80;
+            width += text_next_width(&text);
         }
     }
-    return width;
+    return (int)width;
 }
 
 static char alignment(const struct table *table, size_t column) {

@@ -96,7 +96,8 @@ static void print_row(const struct call_cures *calls, const struct tried_setting
     static const char *const verdicts[] = {"cures", "holds", "fails"};
     struct text change = {0};
     add_change(tried, &change);
-    printf("  %s  %-*s  %7s", verdicts[row_kind_of(tried)], width, change.bytes, tried->best.result);
+    printf("  %s  %-*s  %7s", verdicts[row_kind_of(tried)], text_field(change.bytes, width), change.bytes,
+           tried->best.result);
     if (tried->best.held > 0 && calls->seed_count > 1) {
         printf("  (%u of %u seeds)", tried->best.held, calls->seed_count);
     }
@@ -117,7 +118,7 @@ static void print_table(const struct call_cures *calls) {
     for (uint32_t i = 0; i < calls->settings.count; i++) {
         struct text change = {0};
         add_change(&calls->tried[i], &change);
-        width = (int)change.length > width ? (int)change.length : width;
+        width = (int)text_width(change.bytes) > width ? (int)text_width(change.bytes) : width;
         text_free(&change);
     }
     for (enum row_kind kind = ROW_CURES; kind < ROW_KINDS; kind++) {

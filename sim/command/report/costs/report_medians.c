@@ -27,7 +27,7 @@ static void print_lines(const struct medians *medians, const char *design, FILE 
     enum { MOST_WIDTH = 32, INDENT = 4, GAP = 2 };
     size_t width = 0;
     for (uint32_t i = 0; i < medians->count; i++) {
-        const size_t own = strlen(medians->lines[i].cell.text);
+        const size_t own = text_width(medians->lines[i].cell.text);
         width = own > width && own <= MOST_WIDTH ? own : width;
     }
     for (uint32_t i = 0; i < medians->count; i++) {
@@ -35,7 +35,7 @@ static void print_lines(const struct medians *medians, const char *design, FILE 
         if (i == 0 || line[-1].period != line->period) {
             fprintf(to, "  %s%s\n", design, line->when.text);
         }
-        fprintf(to, "%*s%-*s%*s", INDENT, "", (int)width, line->cell.text, GAP, "");
+        fprintf(to, "%*s%-*s%*s", INDENT, "", text_field(line->cell.text, (int)width), line->cell.text, GAP, "");
         print_sum(line->sum.bytes, INDENT + width + GAP, to);
     }
     if (medians->count == 0) {

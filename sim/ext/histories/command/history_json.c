@@ -10,13 +10,11 @@ bool history_is_sound(const char *path, const char *bytes, size_t length, struct
     if (name < 5 || strcmp(path + name - 5, ".json") != 0) {
         return true;
     }
-    /* A byte order mark, which some editors write. */
-    bool has_mark = length >= 3 && memcmp(bytes, "\xef\xbb\xbf", 3) == 0;
     struct arena arena;
     arena_init(&arena, "checking a history", (size_t)1 << 20);
     struct problems problems = {.arena = &arena};
     uint32_t file = problems_add_file(&problems, path, false);
-    bool is_sound = json_check(bytes + 3 * has_mark, length - 3 * has_mark, file, &problems);
+    bool is_sound = json_check(bytes, length, file, &problems);
     if (!is_sound) {
         *error = (struct read_error){.line = problems.items[0].line, .column = problems.items[0].column};
         snprintf(error->text, sizeof error->text, "%s", problems.items[0].message);

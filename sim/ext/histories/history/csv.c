@@ -8,9 +8,9 @@
 
 #include "sim/base/compare.h"
 #include "sim/base/memory.h"
+#include "sim/format/csv.h"
 
 #include <ctype.h>
-#include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -29,170 +29,81 @@ enum column {
     COLUMN_COUNT
 };
 
-static const char *const column_names[COLUMN_COUNT] = {"process", "kind",       "key",          "value",  "expected",
-                                                       "result",  "invoked_ns", "completed_ns", "outcome"};
+static const char *const column_names[COLUMN_COUNT + 1] = {
+    "process", "kind", "key", "value", "expected", "result", "invoked_ns", "completed_ns", "outcome"};
 
-enum { MOST_FIELDS = 32, HISTORY_BYTES_PER_BYTE = 32 }; /* a line of 13 fields has at least 25 bytes */
-
-struct field {
-    const char *text;
-    size_t length;
-    uint32_t column; /* column of the first byte, from 1 */
-};
-
-struct csv_reader {
-    struct recorded *recorded;
-    struct read_error *error;
-    uint32_t line;
-    int place[COLUMN_COUNT]; /* position of each column within a line */
-    struct field fields[MOST_FIELDS];
-    int field_count;
-};
-
-static bool fail_field(const struct csv_reader *reader, const struct field *field, const char *what) {
-    struct datum where = {.line = reader->line, .column = field->column};
-    return read_fail(reader->error, &where, "%s", what);
-}
-
-static void split(struct csv_reader *reader, const char *line, size_t length) {
-    reader->field_count = 0;
-    const char *start = line, *end = line + length;
-    for (const char *at = line; at <= end && reader->field_count < MOST_FIELDS; at++) {
-        if (at == end || *at == ',') {
-            reader->fields[reader->field_count++] =
-                (struct field){start, (size_t)(at - start), (uint32_t)(start - line) + 1};
-            start = at + 1;
-        }
-    }
-}
-
-static const struct field *field_of(const struct csv_reader *reader, enum column column) {
-    return &reader->fields[reader->place[column]];
-}
-
-static bool is_field(const struct field *field, const char *word) {
-    return strlen(word) == field->length && memcmp(field->text, word, field->length) == 0;
-}
-
-static bool read_integer(const struct csv_reader *reader, enum column column, int64_t *value) {
-    const struct field *field = field_of(reader, column);
-    char digits[32];
-    if (field->length == 0 || field->length >= sizeof digits) {
-        return fail_field(reader, field, "expected a whole number");
-    }
-    memcpy(digits, field->text, field->length);
-    digits[field->length] = '\0';
-    char *end;
-    errno = 0;
-    bool is_key = column == COLUMN_KEY; /* keys are unsigned 64-bit numbers */
-    *value = is_key ? (int64_t)strtoull(digits, &end, 10) : strtoll(digits, &end, 10);
-    return (*end == '\0' && errno == 0) || fail_field(reader, field, "expected a whole number");
-}
+enum { HISTORY_BYTES_PER_BYTE = 32 }; /* a line of 13 fields has at least 25 bytes */
 
 /* A file counts as a table if its first line has at least two words between commas, semicolons or tabs, whatever the
- * columns. */
+ * columns. Others may be empty, as above the row numbers that pandas writes. */
 bool recorded_is_csv(const char *bytes, size_t length) {
-    uint32_t separators = 0;
+    uint32_t words = 0;
     size_t word = 0;
     for (size_t i = 0; i < length && bytes[i] != '\n' && bytes[i] != '\r'; i++) {
-        bool is_separator = bytes[i] == ',' || bytes[i] == ';' || bytes[i] == '\t';
-        bool is_letter = isalpha((unsigned char)bytes[i]) || bytes[i] == '"' || (word > 0 && bytes[i] == '_');
-        if (is_separator ? word == 0
-                         : !is_letter && (word == 0 || strchr(" -.()/", bytes[i]) == NULL) &&
-                               !(word > 0 && isdigit((unsigned char)bytes[i]))) {
+        const unsigned char byte = (unsigned char)bytes[i];
+        if (byte == ',' || byte == '\t' ||
+            (byte == ';' && words > 0)) { /* before any word, ';' begins a comment of EDN */
+            word = 0;
+        } else if (isalpha(byte) || byte == '"' || (word > 0 && (isdigit(byte) || strchr("_ -.()/", byte) != NULL))) {
+            words += word++ == 0;
+        } else if (byte != ' ') {
             return false;
         }
-        separators += is_separator;
-        word = is_separator ? 0 : word + 1;
     }
-    return separators > 0;
+    return words >= 2;
 }
 
-static bool fail_header(const struct csv_reader *reader, int missing) {
-    char known[200] = "";
-    for (int column = 0; column < COLUMN_COUNT; column++) {
-        size_t length = strlen(known);
-        snprintf(known + length, sizeof known - length, "%s%s", column > 0 ? ", " : "", column_names[column]);
-    }
-    struct datum where = {.line = reader->line, .column = 1};
-    return read_fail(reader->error, &where, "the header has no column \"%s\"; expected the columns %s",
-                     column_names[missing], known);
-}
-
-static bool read_header(struct csv_reader *reader) {
-    for (int column = 0; column < COLUMN_COUNT; column++) {
-        reader->place[column] = -1;
-        for (int i = 0; i < reader->field_count; i++) {
-            if (is_field(&reader->fields[i], column_names[column])) {
-                reader->place[column] = i;
-            }
-        }
-        if (reader->place[column] < 0) {
-            return fail_header(reader, column);
-        }
-    }
-    return true;
-}
-
-static bool read_kind(const struct csv_reader *reader, struct operation *operation) {
-    const struct field *field = field_of(reader, COLUMN_KIND);
+static bool read_kind(struct csv_table *table, struct operation *operation) {
+    const char *name = csv_table_text(table, COLUMN_KIND);
     for (int kind = 0; kind < OPERATION_COUNT; kind++) {
         const struct operation_description *row = &operation_kinds[kind];
-        if ((row->family == FAMILY_REGISTERS || row->family == FAMILY_REQUESTS) && is_field(field, row->name)) {
+        if ((row->family == FAMILY_REGISTERS || row->family == FAMILY_REQUESTS) && strcmp(name, row->name) == 0) {
             operation->kind = (uint8_t)kind;
             return true;
         }
     }
-    if (is_field(field, operation_name(OP_TRANSACTION))) {
-        return fail_field(reader, field, "to check transactions, use transactions.edn, which is next to this table");
+    if (strcmp(name, operation_name(OP_TRANSACTION)) == 0) {
+        return csv_table_fail(table, COLUMN_KIND,
+                              "another kind; to check transactions, use transactions.edn, which is next to this table");
     }
-    operation->is_expiry = is_field(field, EXPIRY_NAME);
-    return operation->is_expiry || fail_field(reader, field, "expected read, write, cas, increment, append or request");
+    operation->is_expiry = strcmp(name, EXPIRY_NAME) == 0;
+    return operation->is_expiry || csv_table_fail(table, COLUMN_KIND, "read, write, cas, increment, append or request");
 }
 
-static bool read_outcome(const struct csv_reader *reader, struct operation *operation) {
-    const struct field *field = field_of(reader, COLUMN_OUTCOME);
+static bool read_outcome(struct csv_table *table, struct operation *operation) {
     for (int outcome = OUTCOME_OK; outcome <= OUTCOME_INFO; outcome++) {
-        if (is_field(field, outcome_name((enum outcome)outcome))) {
+        if (strcmp(csv_table_text(table, COLUMN_OUTCOME), outcome_name((enum outcome)outcome)) == 0) {
             operation->outcome = (uint8_t)outcome;
             return true;
         }
     }
-    return fail_field(reader, field, "expected ok, fail or info");
+    return csv_table_fail(table, COLUMN_OUTCOME, "ok, fail or info");
 }
 
-static bool read_operation(struct csv_reader *reader) {
+static void read_operation(struct csv_table *table, struct history *history) {
     struct operation operation = {.served_by = NODE_NONE, .completed = SIM_NEVER};
-    int64_t process, key;
-    for (int column = 0; column < COLUMN_COUNT; column++) {
-        if (reader->place[column] >= reader->field_count) {
-            struct datum where = {.line = reader->line, .column = 1};
-            return read_fail(reader->error, &where, "the line ends before its column \"%s\"", column_names[column]);
-        }
+    const bool has_end = *csv_table_text(table, COLUMN_COMPLETED) != '\0';
+    int64_t process;
+    if (!read_kind(table, &operation) || !read_outcome(table, &operation) ||
+        !csv_table_integer(table, COLUMN_PROCESS, &process) ||
+        !csv_table_unsigned(table, COLUMN_KEY, UINT64_MAX, &operation.key) ||
+        !csv_table_integer(table, COLUMN_VALUE, &operation.value) ||
+        !csv_table_integer(table, COLUMN_EXPECTED, &operation.expected) ||
+        !csv_table_integer(table, COLUMN_RESULT, &operation.result) ||
+        !csv_table_integer(table, COLUMN_INVOKED, &operation.invoked) ||
+        (has_end && !csv_table_integer(table, COLUMN_COMPLETED, &operation.completed))) {
+        return;
     }
-    if (!read_kind(reader, &operation) || !read_outcome(reader, &operation) ||
-        !read_integer(reader, COLUMN_PROCESS, &process) || !read_integer(reader, COLUMN_KEY, &key) ||
-        !read_integer(reader, COLUMN_VALUE, &operation.value) ||
-        !read_integer(reader, COLUMN_EXPECTED, &operation.expected) ||
-        !read_integer(reader, COLUMN_RESULT, &operation.result) ||
-        !read_integer(reader, COLUMN_INVOKED, &operation.invoked)) {
-        return false;
-    }
-    const struct field *completed = field_of(reader, COLUMN_COMPLETED);
-    if (completed->length > 0 && !read_integer(reader, COLUMN_COMPLETED, &operation.completed)) {
-        return false;
-    }
-    if (operation.outcome != OUTCOME_INFO && (completed->length == 0 || operation.completed < operation.invoked)) {
-        return fail_field(reader, completed, "an operation with ok or fail has a completion time after its invocation");
+    if (operation.outcome != OUTCOME_INFO && (!has_end || operation.completed < operation.invoked)) {
+        csv_table_fail(table, COLUMN_COMPLETED, "a time after the invocation, because the outcome is ok or fail");
+        return;
     }
     if (operation.is_expiry) {
         operation.kind = operation.expected != 0 ? OP_CAS : OP_WRITE;
     }
     operation.process = (uint32_t)process;
-    operation.key = (uint64_t)key;
-    operation.sequence = reader->line; /* line in the file */
-    history_add(reader->recorded->history, operation);
-    return true;
+    operation.sequence = table->place.line;
+    history_add(history, operation);
 }
 
 /* ---- The same operations as data --------------------------------------------------------------------------------- */
@@ -303,21 +214,20 @@ static void add_operations(struct recorded *recorded) {
 }
 
 bool recorded_read_csv(struct recorded *recorded, const char *bytes, size_t length, struct read_error *error) {
-    struct csv_reader reader = {.recorded = recorded, .error = error};
     arena_init(&recorded->arena, "history of a file", length * HISTORY_BYTES_PER_BYTE + (1 << 20));
     recorded->history = arena_alloc(&recorded->arena, sizeof *recorded->history);
     recorded->history->arena = &recorded->arena;
-    const char *end = bytes + length;
-    while (bytes < end) {
-        const char *newline = memchr(bytes, '\n', (size_t)(end - bytes));
-        size_t line_length = (size_t)((newline != NULL ? newline : end) - bytes);
-        size_t text_length = line_length > 0 && bytes[line_length - 1] == '\r' ? line_length - 1 : line_length;
-        reader.line++;
-        split(&reader, bytes, text_length);
-        bytes = newline != NULL ? newline + 1 : end;
-        if (text_length > 0 && !(reader.line == 1 ? read_header(&reader) : read_operation(&reader))) {
-            return false;
-        }
+    struct text text = {0};
+    struct csv_table table;
+    text_add_bytes(&text, bytes, length);
+    csv_table_open(&table, text.bytes, length, column_names);
+    while (csv_table_next(&table)) {
+        read_operation(&table, recorded->history);
+    }
+    text_free(&text);
+    if (!csv_table_close(&table, NULL, NULL)) {
+        return read_fail(error, &(struct datum){.line = table.place.line, .column = table.place.column}, "%s",
+                         table.problem);
     }
     if (recorded->history->count > 0) {
         qsort(recorded->history->operations, recorded->history->count, sizeof *recorded->history->operations,

@@ -3,6 +3,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "sim/format/json_pull.h"
 
 #include <ctype.h>
 #include <errno.h>
@@ -107,60 +108,15 @@ static void discard_next(struct reader *reader) {
 
 /* ---- Strings and characters -------------------------------------------------------------------------------------- */
 
-static void add_code_point(struct text *out, uint32_t code) {
-    char bytes[4];
-    size_t length = 0;
-    if (code < 0x80) {
-        bytes[length++] = (char)code;
-    } else if (code < 0x800) {
-        bytes[length++] = (char)(0xc0 | (code >> 6));
-        bytes[length++] = (char)(0x80 | (code & 0x3f));
-    } else if (code < 0x10000) {
-        bytes[length++] = (char)(0xe0 | (code >> 12));
-        bytes[length++] = (char)(0x80 | ((code >> 6) & 0x3f));
-        bytes[length++] = (char)(0x80 | (code & 0x3f));
-    } else {
-        bytes[length++] = (char)(0xf0 | (code >> 18));
-        bytes[length++] = (char)(0x80 | ((code >> 12) & 0x3f));
-        bytes[length++] = (char)(0x80 | ((code >> 6) & 0x3f));
-        bytes[length++] = (char)(0x80 | (code & 0x3f));
-    }
-    text_add_bytes(out, bytes, length);
-}
-
-static bool read_hex(const struct reader *reader, const char *at, uint32_t *code) {
-    *code = 0;
-    for (int i = 0; i < 4; i++) {
-        if (at + i >= reader->end || !isxdigit((unsigned char)at[i])) {
-            return false;
-        }
-        int digit = isdigit((unsigned char)at[i]) ? at[i] - '0' : (at[i] | 32) - 'a' + 10;
-        *code = *code * 16 + (uint32_t)digit;
-    }
-    return true;
-}
-
-/* Call it at the letter after the backslash; it moves past the escape. */
+/* EDN has the escapes of JSON, and one for the apostrophe. */
 static bool read_escape(struct reader *reader) {
-    static const char letters[] = "ntrbf\"\\/'", bytes[] = "\n\t\r\b\f\"\\/'";
-    const char *letter = reader->at < reader->end && *reader->at != '\0' ? strchr(letters, *reader->at) : NULL;
-    if (letter != NULL) {
-        text_add_bytes(&reader->scratch, &bytes[letter - letters], 1);
-        reader->at++;
-        return true;
-    }
-    uint32_t code, low;
-    if (reader->at < reader->end && *reader->at == 'u' && read_hex(reader, reader->at + 1, &code)) {
-        reader->at += 5;
-        if (code >= 0xd800 && code < 0xdc00 && reader->end - reader->at >= 6 && reader->at[0] == '\\' &&
-            reader->at[1] == 'u' && read_hex(reader, reader->at + 2, &low) && low >= 0xdc00 && low < 0xe000) {
-            code = 0x10000 + ((code - 0xd800) << 10) + (low - 0xdc00);
-            reader->at += 6;
-        }
-        add_code_point(&reader->scratch, code);
-        return true;
-    }
-    return fail_at(reader, reader->at - 1, "this escape is not one of \\n \\t \\r \\b \\f \\\\ \\\" \\/ or \\uXXXX");
+    const bool is_apostrophe = reader->end - reader->at >= 2 && reader->at[1] == '\'';
+    const struct json_escape escape = is_apostrophe ? (struct json_escape){.taken = 2, .length = 1, .bytes = "'"}
+                                                    : json_decode_escape(reader->at, reader->end);
+    text_add_bytes(&reader->scratch, escape.bytes, escape.length);
+    reader->at += escape.taken;
+    return escape.taken > 0 ||
+           fail_at(reader, reader->at, "this escape is not one of \\n \\t \\r \\b \\f \\\\ \\\" \\/ or \\uXXXX");
 }
 
 static bool read_string(struct reader *reader) {
@@ -169,7 +125,6 @@ static bool read_string(struct reader *reader) {
     reader->scratch.length = 0;
     for (reader->at++; reader->at < reader->end && *reader->at != '"';) {
         if (*reader->at == '\\') {
-            reader->at++;
             if (!read_escape(reader)) {
                 return false;
             }

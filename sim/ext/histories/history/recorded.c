@@ -30,10 +30,6 @@ static enum syntax syntax_of(const char *bytes, size_t length) {
 
 bool recorded_read(struct recorded *recorded, const char *bytes, size_t length, struct read_error *error) {
     memset(recorded, 0, sizeof *recorded);
-    if (length >= 3 && memcmp(bytes, "\xef\xbb\xbf", 3) == 0) { /* a byte order mark */
-        bytes += 3;
-        length -= 3;
-    }
     if (skip_blank(bytes, bytes + length) == bytes + length) {
         return read_fail(error, &(struct datum){.line = 1, .column = 1},
                          "the file is empty; a history without operations is []");

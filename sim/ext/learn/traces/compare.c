@@ -235,7 +235,9 @@ static void add_row(struct comparing *comparing, struct row *row, const char *la
     double weight = row->is_outside ? row->of[TRACES].count / comparing->learning->requests : 0;
     durations_sort(&row->of[TRACES].served);
     durations_sort(&row->of[SCENARIO].served);
-    text_add(table, "%-*.*s", NAME_COLUMNS, NAME_COLUMNS, label);
+    char *name = memory_part(label, (size_t)text_fit(label, NAME_COLUMNS));
+    text_add(table, "%-*s", text_field(name, NAME_COLUMNS), name);
+    free(name);
     for (enum figure figure = RATE; figure < FIGURES; figure++) {
         char texts[SIDES][32] = {"-", "-"};
         double values[SIDES];

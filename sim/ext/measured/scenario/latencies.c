@@ -22,13 +22,10 @@
 /* ---- For the readers of the formats ---- */
 
 static void find_place(const struct latencies_reading *reading, const char *at, uint32_t *line, uint32_t *column) {
-    const char *end = reading->original + (at != NULL ? at - reading->text : 0);
-    *line = *column = 1;
-    for (const char *byte = reading->original; byte < end; byte++) {
-        bool is_break = *byte == '\n' || (*byte == '\r' && byte[1] != '\n');
-        *line += is_break;
-        *column = is_break ? 1 : *column + (((unsigned char)*byte & 0xc0) != 0x80);
-    }
+    struct text_place place = {reading->original, 1, 1};
+    text_place_advance(&place, reading->original + (at != NULL ? at - reading->text : 0));
+    *line = place.line;
+    *column = place.column;
 }
 
 uint32_t latencies_line_of(const struct latencies_reading *reading, const char *at) {

@@ -121,7 +121,7 @@ static void read_text(struct fio *fio) {
     double unit = 0;                          /* of the percentiles that follow; 0: they are not wanted */
     char *text = reading->text;
     const char *first_job = NULL;
-    for (char *line; !latencies_has_failed(reading) && (line = table_next_line(&text)) != NULL;) {
+    for (char *line; !latencies_has_failed(reading) && (line = csv_next_line(&text)) != NULL;) {
         line += strspn(line, " \t");
         if (unit > 0 && is_ellipsis(line)) {
             latencies_note_correction(reading, "measured-statistics");

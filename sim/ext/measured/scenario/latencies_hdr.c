@@ -163,7 +163,7 @@ bool latencies_read_hdr_log(struct latencies_reading *reading) {
     if (strstr(text, ",HISTFAAAA") == NULL) { /* how every compressed histogram of version 2 begins */
         return false;
     }
-    for (char *line = table_next_line(&text); line != NULL; line = table_next_line(&text)) {
+    for (char *line = csv_next_line(&text); line != NULL; line = csv_next_line(&text)) {
         const char *coded = strstr(line, ",HISTFAAAA");
         if (coded != NULL && !add_histogram(&histogram, coded + 1)) {
             latencies_fail(reading, coded + 1,

@@ -4,6 +4,7 @@
 #include "sim/ext/measured/scenario/cells.h"
 #include "sim/ext/measured/scenario/formats.h"
 #include "sim/ext/measured/scenario/statistic.h"
+#include "sim/format/csv.h"
 
 #include <ctype.h>
 #include <math.h>
@@ -12,11 +13,11 @@
 #include <string.h>
 #include <strings.h>
 
-enum { NO_COLUMN = CELLS_MOST, MOST_TITLE_ROWS = 50, LEAST_SUMMED = 10, MOST_UNNAMED_STATISTICS = 40 };
+enum { NO_COLUMN = INT32_MAX - 1, MOST_TITLE_ROWS = 50, LEAST_SUMMED = 10, MOST_UNNAMED_STATISTICS = 40 };
 
 struct table {
     struct latencies_reading *reading;
-    struct cells header, row; /* a list without a header has no cells in `header` */
+    struct csv_row header, row; /* a list without a header has no cells in `header` */
     const char *body;
     char separator, mark; /* mark: of decimals; 0: no number shows it */
     uint32_t column, metric_column, verdict_column, status_column;
@@ -25,13 +26,9 @@ struct table {
     const char *statistics; /* the first of the rows such as "Mean" that end the table; NULL: none */
 };
 
-static const char *text_at(const struct cells *row, uint32_t column) {
-    return column < row->count ? row->items[column].text : "";
-}
-
-static uint32_t find_column(const struct cells *header, const char *names) {
+static uint32_t find_column(const struct csv_row *header, const char *names) {
     for (uint32_t i = 0; i < header->count; i++) {
-        if (latencies_is_among(names, header->items[i].text)) {
+        if (latencies_is_among(names, header->cells[i].text)) {
             return i;
         }
     }
@@ -63,7 +60,7 @@ static uint32_t choose_column(const struct table *table) {
     const char *wanted = table->reading->wish->column;
     uint32_t similar = NO_COLUMN;
     for (uint32_t i = 0; i < table->header.count; i++) {
-        const char *name = table->header.items[i].text;
+        const char *name = table->header.cells[i].text;
         if (wanted != NULL ? strcmp(name, wanted) == 0 : is_time_name(name) || table->header.count == 1) {
             return i;
         }
@@ -75,16 +72,21 @@ static uint32_t choose_column(const struct table *table) {
 /* How well the row at `at` does as the header, with this separator. */
 enum fitness { FITS_NOT, HAS_ONE_CELL, HAS_CELLS, HAS_COLUMN, HAS_DURATIONS };
 
+static void add_nameless(struct csv_row *header, uint32_t column) {
+    header->cells = memory_reserve(header->cells, header->count, &header->capacity, sizeof *header->cells);
+    memmove(header->cells + column + 1, header->cells + column, (header->count++ - column) * sizeof *header->cells);
+    header->cells[column] = (struct csv_cell){.at = header->cells[0].at, .text = ""};
+}
+
 /* pandas prints no name above the labels of describe(), whose first is "count". */
 static bool add_nameless_column(struct table *table) {
     const char *next = table->body;
-    struct cells *header = &table->header;
-    if (header->count >= CELLS_MOST || !cells_read_row(&next, ' ', &table->row) ||
-        table->row.count != header->count + 1 || !text_is_same(table->row.items[0].text, "count")) {
+    struct csv_row *header = &table->header;
+    if (!csv_next_row(&next, ' ', &table->row) || table->row.count != header->count + 1 ||
+        !text_is_same(table->row.cells[0].text, "count")) {
         return false;
     }
-    memmove(header->items + 1, header->items, header->count++ * sizeof *header->items);
-    header->items[0].text[0] = '\0';
+    add_nameless(header, 0);
     return true;
 }
 
@@ -95,20 +97,20 @@ static bool is_digits(const char *text) {
 /* A header ends with its last name, so it lacks a last column that has none. Digits there may be decimals instead. */
 static void add_nameless_end(struct table *table) {
     const char *next = table->body;
-    struct cells *header = &table->header;
-    if (cells_read_row(&next, table->separator, &table->row) && table->row.count == header->count + 1 &&
-        !is_digits(table->row.items[header->count].text)) {
-        header->items[header->count++] = (struct cell){.at = header->items[0].at};
+    struct csv_row *header = &table->header;
+    if (csv_next_row(&next, table->separator, &table->row) && table->row.count == header->count + 1 &&
+        !is_digits(table->row.cells[header->count].text)) {
+        add_nameless(header, header->count);
     }
 }
 
 static enum fitness try_header(struct table *table, const char *at, char separator) {
     table->separator = separator;
     table->body = at;
-    if (!cells_read_row(&table->body, separator, &table->header)) {
+    if (!csv_next_row(&table->body, separator, &table->header)) {
         return FITS_NOT;
     }
-    const char *first = table->header.items[0].at, *next = table->body;
+    const char *first = table->header.cells[0].at, *next = table->body;
     bool is_split = memchr(first, separator, (size_t)(next - first)) != NULL;
     is_split = (separator == ' ' && add_nameless_column(table)) || is_split;
     bool has_others = first + strcspn(first, ",;\t|") < next;
@@ -124,7 +126,7 @@ static enum fitness try_header(struct table *table, const char *at, char separat
     if (is_split && strchr(" \n", separator) == NULL) {
         add_nameless_end(table);
     }
-    if (cells_read_row(&next, separator, &table->row) && is_duration(text_at(&table->row, table->column)) &&
+    if (csv_next_row(&next, separator, &table->row) && is_duration(csv_text(&table->row, table->column)) &&
         (table->header.count > 1 || table->row.count == 1) &&
         (separator != ' ' || table->row.count >= table->header.count)) {
         return HAS_DURATIONS;
@@ -140,10 +142,10 @@ static bool find_header(struct table *table) {
     char chosen = '\n';
     for (uint32_t i = 0; i < MOST_TITLE_ROWS && most < HAS_DURATIONS; i++) {
         const char *line = at;
-        if (!cells_read_row(&at, '\n', &table->row)) {
+        if (!csv_next_row(&at, '\n', &table->row)) {
             break;
         }
-        const char *text = table->row.items[0].text;
+        const char *text = table->row.cells[0].text;
         if (is_duration(text) && i > 0) {
             break;
         }
@@ -168,14 +170,14 @@ static bool find_header(struct table *table) {
 }
 
 static void refuse_header(struct table *table) {
-    const char *wanted = table->reading->wish->column, *at = table->header.items[0].at;
+    const char *wanted = table->reading->wish->column, *at = table->header.cells[0].at;
     struct text names = {0};
     for (uint32_t i = 0; i < table->header.count && names.length < 300; i++) {
-        text_add(&names, "%s\"%.40s\"", i > 0 ? ", " : "", table->header.items[i].text);
+        text_add(&names, "%s\"%.40s\"", i > 0 ? ", " : "", table->header.cells[i].text);
     }
     if (wanted != NULL) {
         latencies_fail(table->reading, at, "found no column \"%s\"; expected one of %s", wanted, names.bytes);
-    } else if (is_duration(table->header.items[0].text)) {
+    } else if (is_duration(table->header.cells[0].text)) {
         latencies_fail(table->reading, at, "found %s; expected a first row with the names of the columns", names.bytes);
     } else {
         latencies_fail(table->reading, at,
@@ -202,8 +204,8 @@ static double unit_of_name(const char *name) {
 
 static void take_header(struct table *table) {
     struct latencies_reading *reading = table->reading;
-    const struct cells *header = &table->header;
-    const char *name = text_at(header, table->column);
+    const struct csv_row *header = &table->header;
+    const char *name = csv_text(header, table->column);
     bool is_k6 = strcmp(name, "metric_value") == 0, is_hey = find_column(header, "dns+dialup") != NO_COLUMN;
     bool is_jmeter =
         find_column(header, "elapsed") != NO_COLUMN && find_column(header, "label responsecode") != NO_COLUMN;
@@ -220,7 +222,7 @@ static void take_header(struct table *table) {
     table->verdict_column = find_column(header, "success successful ok expectedresponse");
     table->status_column = NO_COLUMN;
     for (uint32_t i = 0; i < header->count; i++) {
-        const char *other = header->items[i].text;
+        const char *other = header->cells[i].text;
         table->status_column = latencies_is_status_name(other) ? i : table->status_column;
         if (i > table->column && is_time_name(other) && reading->wish->column == NULL && !is_jmeter) {
             text_add(&reading->to->notes, "\"%s\" may hold durations, too; \"column\" chooses it.\n", other);
@@ -236,13 +238,13 @@ static void take_header(struct table *table) {
 
 /* Moves to the next row of our metric that does not repeat the header. */
 static bool next_row(struct table *table, const char **at) {
-    while (!latencies_has_failed(table->reading) && cells_read_row(at, table->separator, &table->row)) {
+    while (!latencies_has_failed(table->reading) && csv_next_row(at, table->separator, &table->row)) {
         if (table->row.open_quote != NULL) {
-            return latencies_fail(table->reading, table->row.open_quote, "this quote is never closed; expected \"");
+            return latencies_fail(table->reading, table->row.open_quote, CSV_OPEN_QUOTE);
         }
-        if ((table->metric == NULL || strcmp(text_at(&table->row, table->metric_column), table->metric) == 0) &&
+        if ((table->metric == NULL || strcmp(csv_text(&table->row, table->metric_column), table->metric) == 0) &&
             (table->header.count == 0 ||
-             strcmp(text_at(&table->row, table->column), text_at(&table->header, table->column)) != 0)) {
+             strcmp(csv_text(&table->row, table->column), csv_text(&table->header, table->column)) != 0)) {
             return true;
         }
     }
@@ -252,8 +254,8 @@ static bool next_row(struct table *table, const char **at) {
 /* The first text of the row, other than its duration. */
 static const char *label_of(const struct table *table) {
     for (uint32_t i = 0; i < table->row.count; i++) {
-        if (i != table->column && table->row.items[i].text[0] != '\0') {
-            return table->row.items[i].text;
+        if (i != table->column && table->row.cells[i].text[0] != '\0') {
+            return table->row.cells[i].text;
         }
     }
     return "";
@@ -264,24 +266,24 @@ static bool is_total(const struct table *table) {
 }
 
 static bool has_failed(const struct table *table) {
-    const char *verdict = text_at(&table->row, table->verdict_column);
+    const char *verdict = csv_text(&table->row, table->verdict_column);
     return *verdict != '\0' ? latencies_is_among("false no 0 f n", verdict)
-                            : latencies_is_failure(text_at(&table->row, table->status_column));
+                            : latencies_is_failure(csv_text(&table->row, table->status_column));
 }
 
 /* Finds the decimal mark, and the statistics at the end. Elsewhere, "max" may be the name of a user. */
 static void survey_rows(struct table *table) {
     for (const char *at = table->body; next_row(table, &at);) {
-        const char *text = text_at(&table->row, table->column);
+        const char *text = csv_text(&table->row, table->column);
         char mark = cells_decimal_mark(text);
         bool is_statistic =
             is_total(table) ||
             latencies_is_among("sum average avg mean median min max minimum maximum count stdev", label_of(table));
         table->statistics = !is_statistic               ? NULL
                             : table->statistics != NULL ? table->statistics
-                                                        : table->row.items[0].at;
+                                                        : table->row.cells[0].at;
         if (mark != 0 && table->mark != 0 && mark != table->mark && is_duration(text)) {
-            latencies_fail(table->reading, table->row.items[table->column].at,
+            latencies_fail(table->reading, table->row.cells[table->column].at,
                            "found \"%s\"; expected '%c' before the decimals, as in the rows above", text, table->mark);
         }
         table->mark = (char)(table->mark == 0 && is_duration(text) ? mark : table->mark);
@@ -289,9 +291,9 @@ static void survey_rows(struct table *table) {
 }
 
 static void read_duration(struct table *table) {
-    const struct cells *row = &table->row;
-    const char *text = text_at(row, table->column), *next = text_at(row, table->column + 1);
-    const char *at = row->items[table->column < row->count ? table->column : row->count - 1].at;
+    const struct csv_row *row = &table->row;
+    const char *text = csv_text(row, table->column), *next = csv_text(row, table->column + 1);
+    const char *at = row->cells[table->column < row->count ? table->column : row->count - 1].at;
     char plain[CELL_BYTES];
     double value;
     cells_plain_number(text, table->mark == ',' ? ',' : '.', plain);
@@ -331,17 +333,18 @@ static bool ends_with_sum(const struct table *table) {
 /* JMeter's label names the kind of request, or a transaction of several. */
 static void note_labels(struct table *table) {
     uint32_t column = find_column(&table->header, "label");
-    char first[CELL_BYTES] = "";
+    struct text first = {0};
     for (const char *at = table->body; column != NO_COLUMN && next_row(table, &at);) {
-        const char *label = text_at(&table->row, column);
-        if (first[0] == '\0') {
-            snprintf(first, sizeof first, "%s", label);
-        } else if (strcmp(first, label) != 0 && !is_total(table)) {
-            text_add(&table->reading->to->notes, "Rows of all labels are mixed, such as \"%s\" and \"%s\".\n", first,
-                     label);
-            return;
+        const char *label = csv_text(&table->row, column);
+        if (first.length == 0) {
+            text_add(&first, "%s", label);
+        } else if (strcmp(first.bytes, label) != 0 && !is_total(table)) {
+            text_add(&table->reading->to->notes, "Rows of all labels are mixed, such as \"%.99s\" and \"%.99s\".\n",
+                     first.bytes, label);
+            break;
         }
     }
+    text_free(&first);
 }
 
 static void read_rows(struct table *table) {
@@ -349,7 +352,7 @@ static void read_rows(struct table *table) {
     const char *first_total = NULL, *unlabelled = NULL;
     uint32_t totals = 0;
     for (const char *at = table->body; next_row(table, &at);) {
-        const char *begin = table->row.items[0].at;
+        const char *begin = table->row.cells[0].at;
         if (is_total(table) ||
             (table->statistics != NULL && begin >= table->statistics && reading->to->value_count > 0)) {
             first_total = totals++ == 0 ? begin : first_total;
@@ -376,7 +379,7 @@ static void read_rows(struct table *table) {
 
 /* A summary has no single durations, and a histogram counts each several times. */
 static void note_summaries(struct table *table) {
-    const char *name = text_at(&table->header, table->column);
+    const char *name = csv_text(&table->header, table->column);
     const uint32_t weights = find_column(&table->header, "count counts frequency freq weight");
     bool is_of_statistic = false;
     for (const char *at = name; *at != '\0'; at += strspn(at, " _-()")) {
@@ -392,23 +395,23 @@ static void note_summaries(struct table *table) {
                  name);
     } else if (weights != NO_COLUMN && weights != table->column) {
         text_add(&table->reading->to->notes, "Each row counts once, whatever its \"%s\" is.\n",
-                 text_at(&table->header, weights));
+                 csv_text(&table->header, weights));
     }
 }
 
 /* Whether another cell than the duration differs between the rows. */
 static bool are_rows_told_apart(struct table *table) {
-    struct cells *first = memory_new(1, sizeof *first);
+    struct csv_row first = {0};
     bool differ = false;
     for (const char *at = table->body; !differ && next_row(table, &at);) {
-        if (first->count == 0) {
-            *first = table->row;
+        if (first.count == 0) {
+            csv_read_row(&(const char *){table->row.cells[0].at}, table->separator, &first);
         }
-        for (uint32_t i = 0; i < first->count || i < table->row.count; i++) {
-            differ = differ || (i != table->column && strcmp(text_at(first, i), text_at(&table->row, i)) != 0);
+        for (uint32_t i = 0; i < first.count || i < table->row.count; i++) {
+            differ = differ || (i != table->column && strcmp(csv_text(&first, i), csv_text(&table->row, i)) != 0);
         }
     }
-    free(first);
+    csv_row_free(&first);
     return differ;
 }
 
@@ -433,21 +436,21 @@ struct labels {
 };
 
 static void survey_labels(struct table *table, uint32_t column, struct labels *labels) {
-    const char *name = text_at(&table->header, column);
+    const char *name = csv_text(&table->header, column);
     const bool takes_numbers =
         *name == '\0' || latencies_is_among("p q pct perc percent pctile ptile stat statistic", name);
     *labels = (struct labels){0};
     /* Most tables have samples, and their first rows show that. */
     for (const char *at = table->body; labels->rows <= MOST_UNNAMED_STATISTICS && next_row(table, &at);
          labels->rows++) {
-        const struct statistic it = statistic_named(text_at(&table->row, column));
+        const struct statistic it = statistic_named(csv_text(&table->row, column));
         const bool is_point = it.kind == STATISTIC_PERCENTILE || (it.kind == STATISTIC_NUMBER && takes_numbers);
         char plain[CELL_BYTES];
         double value = 0;
         labels->statistics +=
             it.kind > STATISTIC_NUMBER || (is_point && (*name != '\0' || it.number != floor(it.number)));
         labels->has_fraction = labels->has_fraction || (it.kind == STATISTIC_NUMBER && it.number > 0 && it.number < 1);
-        cells_plain_number(text_at(&table->row, table->column), table->mark == ',' ? ',' : '.', plain);
+        cells_plain_number(csv_text(&table->row, table->column), table->mark == ',' ? ',' : '.', plain);
         if (is_point && labels->point_count < MOST_UNNAMED_STATISTICS &&
             latencies_time(plain, table->unit > 0 ? table->unit : 1, &value)) {
             labels->points[labels->point_count++] = (struct latency_point){.share = it.number, .value = value};
@@ -523,7 +526,7 @@ static double take_duration(struct table *table) {
 }
 
 static void read_statistic_row(struct table *table, uint32_t column, struct summary_rows *rows) {
-    const char *label = text_at(&table->row, column), *text = text_at(&table->row, table->column);
+    const char *label = csv_text(&table->row, column), *text = csv_text(&table->row, table->column);
     const struct statistic it = statistic_named(label);
     char plain[CELL_BYTES];
     cells_plain_number(text, table->mark == ',' ? ',' : '.', plain);
@@ -539,7 +542,7 @@ static void read_statistic_row(struct table *table, uint32_t column, struct summ
     } else if (it.kind == STATISTIC_COUNT && count >= 1 && count < 9e18) {
         table->reading->to->count = (uint64_t)count;
     } else if (it.kind == STATISTIC_NONE && isalpha((unsigned char)*label) == 0) {
-        latencies_fail(table->reading, table->row.items[column < table->row.count ? column : 0].at,
+        latencies_fail(table->reading, table->row.cells[column < table->row.count ? column : 0].at,
                        "found \"%.60s\"; expected a percentile from 0 to 100", label);
     } else {
         text_add(&rows->unused, "%s\"%.40s\"", rows->unused.length > 0 ? ", " : "", label);
@@ -549,7 +552,7 @@ static void read_statistic_row(struct table *table, uint32_t column, struct summ
 /* Between the highest percentile and the maximum, an even spread would often contradict the mean. */
 static void add_summary(struct table *table, uint32_t column, struct summary_rows *rows) {
     struct latencies_reading *reading = table->reading;
-    const char *at = table->header.items[column].at;
+    const char *at = table->header.cells[column].at;
     const double whole = rows->are_shares ? 1 : 100;
     const bool has_least = rows->points[0].share == 0, has_most = rows->points[rows->count - 1].share == whole;
     const bool has_mean = rows->summary.mean >= 0;
@@ -634,5 +637,7 @@ void latencies_read_table(struct latencies_reading *reading) {
         }
         note_comments(table);
     }
+    csv_row_free(&table->header);
+    csv_row_free(&table->row);
     free(table);
 }

@@ -68,23 +68,24 @@ bool latencies_read_wrk(struct latencies_reading *reading) {
         latencies_fail(reading, NULL, "found no latency distribution; expected the output of wrk --latency");
     }
     read_wrk_remarks(reading);
-    for (char *line; !latencies_has_failed(reading) && (line = table_next_line(&text)) != NULL;) {
-        const char *fields[TABLE_MOST_COLUMNS];
+    struct csv_row row = {0};
+    for (char *line; !latencies_has_failed(reading) && (line = csv_next_line(&text)) != NULL;) {
         bool is_total = strstr(line, " requests in ") != NULL;
         distributions += strstr(line, "Latency Distribution") != NULL;
-        uint32_t count = table_fields(line, ' ', fields);
+        csv_read_row(&(const char *){line}, ' ', &row);
         if (is_total) {
-            reading->to->count = strtoull(fields[0], NULL, 10);
-        } else if (count == 5 && distributions == 0 && strcmp(fields[0], "Latency") == 0) {
-            read_time(reading, fields[1], 0, &summary.mean);
-            read_time(reading, fields[3], 0, &summary.most);
-            if (!latencies_time(fields[2], 0, &summary.deviation)) { /* "-nanus" */
+            reading->to->count = strtoull(csv_text(&row, 0), NULL, 10);
+        } else if (row.count == 5 && distributions == 0 && strcmp(csv_text(&row, 0), "Latency") == 0) {
+            read_time(reading, csv_text(&row, 1), 0, &summary.mean);
+            read_time(reading, csv_text(&row, 3), 0, &summary.most);
+            if (!latencies_time(csv_text(&row, 2), 0, &summary.deviation)) { /* "-nanus" */
                 summary.deviation = -1;
             }
-        } else if (count == 2 && distributions == 1 && is_percentage(fields[0])) {
-            add_percentile(reading, fields[0], fields[1], 0);
+        } else if (row.count == 2 && distributions == 1 && is_percentage(csv_text(&row, 0))) {
+            add_percentile(reading, csv_text(&row, 0), csv_text(&row, 1), 0);
         }
     }
+    csv_row_free(&row);
     if (summary.most == 0) {
         latencies_fail(reading, NULL, "the longest duration is 0; expected a run in which requests were answered");
     }
@@ -103,21 +104,24 @@ bool latencies_read_hey(struct latencies_reading *reading) {
     }
     reading->to->format = "hey";
     expect_one_run(reading, "Slowest:");
-    for (char *line; !latencies_has_failed(reading) && (line = table_next_line(&text)) != NULL;) {
-        const char *fields[TABLE_MOST_COLUMNS];
-        uint32_t count = table_fields(line, ' ', fields);
-        if (count == 3 && text_has_word("Slowest: Fastest: Average:", fields[0])) {
-            read_time(reading, fields[1], 1e9,
-                      fields[0][0] == 'S'   ? &summary.most
-                      : fields[0][0] == 'F' ? &summary.least
-                                            : &summary.mean);
-        } else if (count == 4 && is_percentage(fields[0]) && fields[0][0] != '0') { /* 0%: it had too few values */
-            add_percentile(reading, fields[0], fields[2], 1e9);
-        } else if (count == 3 && fields[0][0] == '[' && strcmp(fields[2], "responses") == 0) { /* [200] 150 responses */
-            reading->to->count += strtoull(fields[1], NULL, 10);
-            failed += fields[0][1] >= '4' ? strtoull(fields[1], NULL, 10) : 0;
+    struct csv_row row = {0};
+    for (char *line; !latencies_has_failed(reading) && (line = csv_next_line(&text)) != NULL;) {
+        csv_read_row(&(const char *){line}, ' ', &row);
+        if (row.count == 3 && text_has_word("Slowest: Fastest: Average:", csv_text(&row, 0))) {
+            read_time(reading, csv_text(&row, 1), 1e9,
+                      csv_text(&row, 0)[0] == 'S'   ? &summary.most
+                      : csv_text(&row, 0)[0] == 'F' ? &summary.least
+                                                    : &summary.mean);
+        } else if (row.count == 4 && is_percentage(csv_text(&row, 0)) &&
+                   csv_text(&row, 0)[0] != '0') { /* 0%: it had too few values */
+            add_percentile(reading, csv_text(&row, 0), csv_text(&row, 2), 1e9);
+        } else if (row.count == 3 && csv_text(&row, 0)[0] == '[' &&
+                   strcmp(csv_text(&row, 2), "responses") == 0) { /* [200] 150 responses */
+            reading->to->count += strtoull(csv_text(&row, 1), NULL, 10);
+            failed += csv_text(&row, 0)[1] >= '4' ? strtoull(csv_text(&row, 1), NULL, 10) : 0;
         }
     }
+    csv_row_free(&row);
     latencies_note_failures(reading, failed);
     latencies_estimate_ends(reading, summary);
     return true;
@@ -141,27 +145,28 @@ bool latencies_read_percentiles(struct latencies_reading *reading) {
     double unit = latencies_unit_or(reading, is_wrk2 ? 1e6 : 0);
     reading->to->format = is_wrk2 ? "wrk2" : "HdrHistogram's percentile output";
     read_wrk_remarks(reading);
-    for (char *line; !latencies_has_failed(reading) && (line = table_next_line(&text)) != NULL;) {
-        const char *fields[TABLE_MOST_COLUMNS];
+    struct csv_row row = {0};
+    for (char *line; !latencies_has_failed(reading) && (line = csv_next_line(&text)) != NULL;) {
         line += strspn(line, " \t");
         if (*line == '#' || *line == '[') { /* the summary after the last line */
             break;
         }
-        if (table_is_empty(line)) {
+        if (!csv_next_row(&(const char *){line}, csv_separator(line), &row)) {
             continue;
         }
-        uint32_t count = table_fields(line, table_separator(line), fields);
-        struct latency_point point = {.share = count >= 3 ? strtod(fields[1], NULL) : -1, .is_measured = true};
+        struct latency_point point = {.share = row.count >= 3 ? strtod(csv_text(&row, 1), NULL) : -1,
+                                      .is_measured = true};
         if (unit == 0) {
             latencies_fail(reading, line, "the file does not state its unit; expected " LATENCIES_UNITS);
-        } else if (count > 4 || !(point.share >= 0 && point.share <= 1) ||
-                   !latencies_time(fields[0], unit, &point.value)) {
+        } else if (row.count > 4 || !(point.share >= 0 && point.share <= 1) ||
+                   !latencies_time(csv_text(&row, 0), unit, &point.value)) {
             latencies_fail(reading, line,
                            "expected a value, a percentile from 0 to 1, and a count, with decimal points");
         } else {
             latencies_add_point(reading, line, point);
-            reading->to->count = strtoull(fields[2], NULL, 10);
+            reading->to->count = strtoull(csv_text(&row, 2), NULL, 10);
         }
     }
+    csv_row_free(&row);
     return true;
 }

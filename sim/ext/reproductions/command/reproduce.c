@@ -3,6 +3,7 @@
 #include "sim/ext/reproductions/command/reproduce_files.h"
 #include "sim/ext/reproductions/command/reproduce_plot.h"
 #include "sim/format/file.h"
+#include "sim/format/json.h"
 #include "sim/format/output.h"
 
 #include <dirent.h>
@@ -263,8 +264,9 @@ static void add_index_row(const char *folder, const char *name, struct text *row
     struct measured *measured = memory_new(reproduction->figure_count, sizeof *measured);
     struct score score = {0};
     text_add(&path, "%s/figures.csv", reproduction->folder);
-    bool is_measured = file_read_bytes(path.bytes, SIZE_MAX, &csv) && csv.length > 0 &&
-                       reproduce_read_figures(reproduction, csv.bytes, measured, &ignored);
+    const char *problem;
+    csv.bytes = file_read(path.bytes, JSON_MOST_BYTES, &csv.length, &problem);
+    bool is_measured = csv.bytes != NULL && reproduce_read_figures(reproduction, csv.bytes, measured, &ignored);
     if (is_measured) {
         score = reproduction_score(reproduction, measured);
     }

@@ -3,6 +3,7 @@
 #include "sim/base/memory.h"
 #include "sim/ext/reproductions/command/reproduce_plot.h"
 #include "sim/format/file.h"
+#include "sim/format/json.h"
 #include "sim/format/output.h"
 
 #include <inttypes.h>
@@ -57,7 +58,9 @@ enum exit_status reproduce_plot_again(const struct reproduce_work *work) {
     struct text path = {0}, figures = {0};
     text_add(&path, "%s/figures.csv", work->reproduction->folder);
     enum exit_status status = EXIT_HELD;
-    if (file_read_bytes(path.bytes, SIZE_MAX, &figures)) {
+    const char *problem;
+    figures.bytes = file_read(path.bytes, JSON_MOST_BYTES, &figures.length, &problem);
+    if (figures.bytes != NULL) {
         status = keep_plot(work, &figures);
     } else {
         fprintf(stderr, "%s has no figures yet: spacelike reproduce %s\n", work->reproduction->name,

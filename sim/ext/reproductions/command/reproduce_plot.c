@@ -1,6 +1,7 @@
 #include "sim/ext/reproductions/command/reproduce_plot.h"
 
 #include "sim/base/memory.h"
+#include "sim/format/csv.h"
 #include "viz/ext/reproductions/reproduced.h"
 #include "viz/report/html_page.h"
 
@@ -58,61 +59,44 @@ void reproduce_plot(const struct reproduction *reproduction, const struct measur
 
 /* ---- Reading figures.csv ---- */
 
-/* Reads the field that begins at `at` into `text`. Returns its end, which is a comma or the end of the line. */
-static const char *read_field(const char *at, struct text *text) {
-    text->length = 0;
-    text_add_bytes(text, "", 0);
-    if (*at != '"') {
-        size_t length = strcspn(at, ",\n");
-        text_add_bytes(text, at, length);
-        return at + length;
-    }
-    for (at++; *at != '\0' && (*at != '"' || at[1] == '"'); at++) {
-        at += *at == '"';
-        text_add_bytes(text, at, 1);
-    }
-    return *at == '"' ? at + 1 : at;
-}
-
 static double number(const char *text) {
     char *end;
     double value = strtod(text, &end);
     return end == text ? (double)NAN : value;
 }
 
+/* A name that looks like a formula has got an apostrophe. */
+static bool is_written_as(const char *name, const char *cell) {
+    return strcmp(cell, name) == 0 || (cell[0] == '\'' && strcmp(cell + 1, name) == 0);
+}
+
 bool reproduce_read_figures(const struct reproduction *reproduction, const char *csv, struct measured *measured,
                             struct text *error) {
-    enum { COLUMNS = 9, NAME = 0, OURS = 4, LOW = 5, HIGH = 6, RUNS = 7, FINDING = 8 };
+    enum { NAME, OURS, LOW, HIGH, RUNS, FINDING };
+    static const char *const columns[] = {"figure", "ours", "low", "high", "runs", "finding", NULL};
     static const enum finding findings[] = {FINDING_AGREES, FINDING_CONTRADICTS, FINDING_OPEN, FINDING_BESIDE};
-    const char *line = strchr(csv, '\n');
-    struct text field = {0};
+    struct csv_table table;
     bool is_good = true;
+    csv_table_open(&table, csv, strlen(csv), columns);
     for (uint32_t i = 0; i < reproduction->figure_count && is_good; i++) {
-        const char *at = line != NULL ? line + 1 : "";
-        struct measured *into = &measured[i];
-        *into = (struct measured){.finding = FINDING_OPEN};
-        for (int column = 0; column < COLUMNS; column++) {
-            at = read_field(at, &field);
-            at += *at == ',';
-            is_good = is_good && (column != NAME || strcmp(field.bytes, reproduction->figures[i].name) == 0);
-            double *const numbers[] = {[OURS] = &into->ours.value, [LOW] = &into->ours.low, [HIGH] = &into->ours.high};
-            if (column >= OURS && column <= HIGH) {
-                *numbers[column] = number(field.bytes);
-            } else if (column == RUNS) {
-                into->runs = strtoull(field.bytes, NULL, 10);
-            }
-            for (int f = 0; column == FINDING && f < 4; f++) {
-                into->finding = strcmp(field.bytes, finding_word(findings[f])) == 0 ? findings[f] : into->finding;
+        is_good = csv_table_next(&table) && is_written_as(reproduction->figures[i].name, csv_table_text(&table, NAME));
+        measured[i] =
+            (struct measured){.finding = FINDING_OPEN, .runs = strtoull(csv_table_text(&table, RUNS), NULL, 10)};
+        measured[i].ours.value = number(csv_table_text(&table, OURS));
+        measured[i].ours.low = number(csv_table_text(&table, LOW));
+        measured[i].ours.high = number(csv_table_text(&table, HIGH));
+        for (size_t k = 0; k < sizeof findings / sizeof findings[0]; k++) {
+            if (strcmp(csv_table_text(&table, FINDING), finding_word(findings[k])) == 0) {
+                measured[i].finding = findings[k];
             }
         }
-        line = line != NULL ? strchr(line + 1, '\n') : NULL;
     }
+    csv_table_close(&table, NULL, NULL);
     if (!is_good) {
         text_add(
             error,
             "%s/figures.csv and reproduction.json have different figures; to update the file: spacelike reproduce %s\n",
             reproduction->folder, reproduction->name);
     }
-    text_free(&field);
     return is_good;
 }

@@ -21,28 +21,19 @@ static void heading(const struct practice *practice, const char *text) {
     report_heading(&style, stdout, text);
 }
 
-/* Characters, not bytes. */
-static size_t columns_of(const char *text) {
-    size_t columns = 0;
-    for (; *text != '\0'; text++) {
-        columns += ((unsigned char)*text & 0xc0) != 0x80;
-    }
-    return columns;
-}
-
 /* ---- The challenge ---- */
 
 void show_choices(const struct practice *practice, const struct challenge_design *now) {
     const struct challenge *challenge = practice->scenario->challenge;
     size_t widest = 0;
     for (uint32_t i = 0; i < challenge->choice_count; i++) {
-        size_t width = columns_of(challenge->choices[i].name);
+        size_t width = text_width(challenge->choices[i].name);
         widest = width > widest ? width : widest;
     }
     for (uint32_t i = 0; i < challenge->choice_count; i++) {
         const struct challenge_choice *choice = &challenge->choices[i];
         size_t column = INDENT + widest;
-        printf("%*s%s%*s", INDENT, "", choice->name, (int)(widest - columns_of(choice->name)), "");
+        printf("%*s%s%*s", INDENT, "", choice->name, (int)(widest - text_width(choice->name)), "");
         for (uint32_t j = 0; j < choice->option_count; j++) {
             const struct challenge_option *option = &choice->options[j];
             struct text words = {0};
@@ -54,7 +45,7 @@ void show_choices(const struct practice *practice, const struct challenge_design
                 design_price_words(challenge, option->price, &words);
             }
             text_add(&words, now->options[i] == j ? " (now)" : "");
-            size_t width = columns_of(words.bytes);
+            size_t width = text_width(words.bytes);
             if (column + 3 + width > LINE_COLUMNS && j > 0) {
                 printf("\n%*s", (int)(INDENT + widest), "");
                 column = INDENT + widest;

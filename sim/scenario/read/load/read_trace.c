@@ -3,11 +3,11 @@
  * Unix times and dates count from the earliest one; all other times count from the start of the run. Logs are written
  * when a reply is complete, so their lines may be out of order. If they have whole seconds only, arrivals in the same
  * second are spread evenly over it. */
+#include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/format/csv.h"
 #include "sim/scenario/read/reader.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -23,7 +23,9 @@ struct trace {
     uint32_t file;
     struct arrival *arrivals;
     uint32_t count, capacity;
-    uint32_t column, columns; /* column of a table; columns 0: each line is a time */
+    struct csv_row row;
+    bool has_header; /* without one, each line has a time */
+    uint32_t column; /* of the times */
     char separator;
 };
 
@@ -169,29 +171,30 @@ static bool is_time_column(const char *name) {
     return names[i] != NULL;
 }
 
-/* Whether the first line names columns, one of which holds the times. */
-static bool read_header(struct trace *trace, char *line) {
-    const char *fields[TABLE_MOST_COLUMNS];
-    trace->separator = table_separator(line);
-    uint32_t count = table_fields(line, trace->separator, fields);
-    for (uint32_t i = 0; i < count; i++) {
-        if (is_time_column(fields[i])) {
+/* Whether the row at `*at` names columns, one of which holds the times. If so, moves `*at` behind it. */
+static bool read_header(struct trace *trace, const char **at) {
+    const char separator = csv_separator(*at), *next = *at;
+    csv_read_row(&next, separator, &trace->row);
+    for (uint32_t i = 0; i < trace->row.count && trace->row.open_quote == NULL; i++) {
+        if (is_time_column(trace->row.cells[i].text)) {
+            trace->has_header = true;
             trace->column = i;
-            trace->columns = count;
             /* A single column is not split, because dates may contain spaces. */
-            trace->separator = count == 1 ? '\n' : trace->separator;
+            trace->separator = (char)(trace->row.width == 1 ? '\n' : separator);
+            *at = next;
             return true;
         }
     }
     return false;
 }
 
-static bool read_line(const struct trace *trace, char *line, struct arrival *to) {
-    const char *fields[TABLE_MOST_COLUMNS];
-    if (trace->columns > 0) {
-        return table_fields(line, trace->separator, fields) > trace->column && read_time(fields[trace->column], to);
-    }
-    return read_time(line, to) || read_log_date(line, to);
+/* A line of an access log is not CSV, so its quotes mean nothing. */
+static bool read_logged_time(const char *line, struct arrival *to) {
+    char *copy = memory_part(line, strcspn(line, "\r\n"));
+    *to = (struct arrival){0};
+    const bool is_read = read_log_date(copy, to);
+    free(copy);
+    return is_read;
 }
 
 static void add_arrival(struct trace *trace, struct arrival arrival, uint32_t number) {
@@ -209,35 +212,49 @@ static void add_arrival(struct trace *trace, struct arrival arrival, uint32_t nu
     }
 }
 
-static void read_lines(struct trace *trace, char *text) {
+static void read_row(struct trace *trace, const char *line, uint32_t number) {
     struct problems *problems = &trace->reader->source->problems;
-    uint32_t number = 0, lines = 0;
-    for (char *line = table_next_line(&text); line != NULL; line = table_next_line(&text)) {
-        struct arrival arrival;
-        char shown[61];
-        number++;
-        line += strspn(line, " \t");
-        for (size_t length = strlen(line); length > 0 && strchr(" \t", line[length - 1]) != NULL;) {
-            line[--length] = '\0';
-        }
-        if (*line == '\0' || *line == '#') {
+    struct arrival arrival;
+    if (trace->row.open_quote != NULL) {
+        problems_add(problems, trace->file, number, 1, CSV_OPEN_QUOTE);
+    } else if (read_time(csv_text(&trace->row, trace->column), &arrival) ||
+               (!trace->has_header && read_logged_time(line, &arrival))) {
+        add_arrival(trace, arrival, number);
+    } else {
+        const size_t length = strcspn(line, "\r\n");
+        problems_add(problems, trace->file, number, 1,
+                     "\"%.*s\" is not an arrival time; expected seconds such as 1.25, a duration such as \"1250ms\", "
+                     "a date, or a first line with a column \"time\"",
+                     length < 60 ? (int)length : 60, line);
+    }
+}
+
+static void read_lines(struct trace *trace, const char *text) {
+    struct text_place place = {text, 1, 1};
+    bool is_first = true;
+    while (*text != '\0' && trace->count <= JSON_MOST_VALUES) {
+        const char *line = text + strspn(text, " \t");
+        text_place_advance(&place, line);
+        const bool is_empty = strspn(line, ",; \t") == strcspn(line, "\r\n");
+        if (*line == '#' || is_empty) {
+            text = line + strcspn(line, "\r\n");
+            text += *text != '\0';
             continue;
         }
-        snprintf(shown, sizeof shown, "%s", line);
-        if (read_line(trace, line, &arrival)) {
-            add_arrival(trace, arrival, number);
-        } else if (lines > 0 || !read_header(trace, line)) {
-            problems_add(problems, trace->file, number, 1,
-                         "\"%s\" is not an arrival time; expected seconds such as 1.25, a duration such as \"1250ms\", "
-                         "a date, or a first line with a column \"time\"",
-                         shown);
+        struct arrival logged;
+        if (!is_first || read_logged_time(line, &logged) || !read_header(trace, &text)) {
+            csv_read_row(&text, trace->separator, &trace->row);
+            if (trace->row.count > 0) {
+                read_row(trace, line, place.line);
+            }
         }
-        lines++;
-        if (trace->count > JSON_MOST_VALUES) {
-            problems_add(problems, trace->file, number, 1, "too many arrivals; expected at most %d", JSON_MOST_VALUES);
-            return;
-        }
+        is_first = false;
     }
+    if (trace->count > JSON_MOST_VALUES) {
+        problems_add(&trace->reader->source->problems, trace->file, place.line, 1,
+                     "too many arrivals; expected at most %d", JSON_MOST_VALUES);
+    }
+    csv_row_free(&trace->row);
 }
 
 /* ---- The whole trace ---- */
@@ -262,7 +279,7 @@ static void begin_with_first(struct trace *trace) {
 }
 
 void read_trace_file(struct reader *reader, const cJSON *item, struct workload_config *workload) {
-    struct trace trace = {.reader = reader};
+    struct trace trace = {.reader = reader, .separator = '\n'};
     char *text = reader_file(reader, item, "a file with one arrival time per line", &trace.file);
     if (text == NULL) {
         return;

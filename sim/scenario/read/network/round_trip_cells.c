@@ -1,5 +1,6 @@
 #include "sim/scenario/read/network/round_trip_cells.h"
 
+#include "sim/base/memory.h"
 #include "sim/format/csv.h"
 #include "sim/scenario/read/network/round_trip_pings.h"
 
@@ -201,39 +202,20 @@ static char find_separator(const char *text) {
     return ' ';
 }
 
-/* Returns the end of the cell that begins at `at`. Between quotes, a separator is text. */
-static const char *split_cell(struct arena *arena, const char *at, char separator, struct trip_cell *cell) {
-    const char ends[] = {separator, separator == ' ' ? '\t' : '\0', '\0'};
-    const char *start = at + strspn(at, " "),
-               *close = *start == '"' || *start == '\'' ? strchr(start + 1, *start) : NULL;
-    while (close != NULL && close[1] == *start) {
-        close = strchr(close + 2, *start);
-    }
-    const char *end = close != NULL ? close : start;
-    end += strcspn(end, ends);
-    if (separator == ' ' && strncmp(end, " ms", 3) == 0 && !is_in_word(end[3]) && strchr(DIGITS, *start) != NULL) {
-        end += 3;
-    }
-    const bool is_quoted = close != NULL && close + 1 + strspn(close + 1, " \t") >= end;
-    *cell = cell_of_text(is_quoted ? tidy_text(arena, start + 1, (size_t)(close - start - 1))
-                                   : tidy_text(arena, start, (size_t)(end - start)),
-                         separator);
-    return end;
-}
-
-/* Returns the number of cells, up to `room`. */
-static uint32_t split_line(struct arena *arena, const char *line, char separator, struct trip_cell *cells,
-                           uint32_t room) {
-    uint32_t count = 0, column = 1;
-    for (const char *at = line; count < room; count++) {
-        const char *end = split_cell(arena, at, separator, &cells[count]);
-        cells[count].column = column;
-        if (*end == '\0' || (separator == ' ' && end[strspn(end, " \t")] == '\0')) {
-            return count + 1;
+/* Returns the number of cells, up to `room`. Between blanks, "68 ms" is one cell. */
+static uint32_t take_cells(struct arena *arena, const struct csv_row *row, char separator, struct text_place *place,
+                           struct trip_cell *cells, uint32_t room) {
+    const uint32_t width = separator == ' ' ? row->count : row->width;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < width && count < room; i++, count++) {
+        const char *text = row->cells[i].text;
+        text_place_advance(place, row->cells[i].at);
+        if (separator == ' ' && strspn(text, DIGITS) > 0 && strcmp(csv_text(row, i + 1), "ms") == 0) {
+            text = arena_format(arena, "%s %s", text, row->cells[++i].text);
         }
-        for (end += separator == ' ' ? strspn(end, " \t") : 1; at < end; at++) {
-            column += ((unsigned char)*at & 0xc0) != 0x80;
-        }
+        cells[count] = cell_of_text(tidy_text(arena, text, strlen(text)), separator);
+        cells[count].line = place->line;
+        cells[count].column = place->column;
     }
     return count;
 }
@@ -248,7 +230,7 @@ static bool read_file(struct trip_grid *grid, const cJSON *item) {
     struct arena *arena = &reader->source->arena;
     char *content = reader_file(reader, item, "a file with a table of round trips", &grid->file);
     const bool may_have_pings = content != NULL && strlen(content) <= TRIP_FILE_MOST_BYTES;
-    char *text = may_have_pings ? round_trip_pings_rewrite(grid, item, content) : content, *at = text, *line;
+    const char *text = may_have_pings ? round_trip_pings_rewrite(grid, item, content) : content;
     if (text == NULL) {
         free(content);
         return false;
@@ -259,19 +241,34 @@ static bool read_file(struct trip_grid *grid, const cJSON *item) {
     struct trip_cell *cells = arena_alloc(arena, room * sizeof *cells);
     uint32_t used = length <= TRIP_FILE_MOST_BYTES ? 0 : room;
     grid->rows = arena_alloc(arena, room * sizeof *grid->rows);
-    for (uint32_t number = 1; used < room && (line = table_next_line(&at)) != NULL; number++) {
+    struct text_place place = {text, 1, 1};
+    struct csv_row row = {.takes_single_quotes = true};
+    for (const char *at = text; used < room && *at != '\0' && row.open_quote == NULL;) {
+        char *line = memory_part(at, strcspn(at, "\r\n"));
         if (line[0] == '#') {
             grid->comment_unit = grid->comment_unit != 0 ? grid->comment_unit : trip_text_unit(line);
             grid->comment_says_one_way = trip_text_is_one_way(line, grid->comment_says_one_way);
-        } else if (!is_empty_or_rule(line)) {
-            const uint32_t count = split_line(arena, line, separator, cells + used, room - used);
-            grid->rows[grid->row_count++] = (struct trip_row){cells + used, count};
-            for (uint32_t i = 0; i < count; i++) {
-                cells[used++].line = number;
-            }
         }
+        if (line[0] == '#' || is_empty_or_rule(line)) {
+            at += strlen(line);
+            at += *at != '\0';
+        } else {
+            csv_read_row(&at, separator, &row);
+            const uint32_t count = take_cells(arena, &row, separator, &place, cells + used, room - used);
+            grid->rows[grid->row_count] = (struct trip_row){cells + used, count};
+            grid->row_count += count > 0;
+            used += count;
+        }
+        free(line);
     }
+    const bool is_closed = row.open_quote == NULL;
+    csv_row_free(&row);
     free(content);
+    if (!is_closed) {
+        problems_add(&reader->source->problems, grid->file, place.line, place.column, "%s: " CSV_OPEN_QUOTE,
+                     reader->path);
+        return false;
+    }
     return used < room || reader_fail(reader, item, "the table is too large; expected at most %d MiB and %d cells",
                                       TRIP_FILE_MOST_BYTES >> 20, TRIP_FILE_MOST_CELLS);
 }

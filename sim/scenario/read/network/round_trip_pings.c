@@ -147,7 +147,7 @@ char *round_trip_pings_rewrite(const struct trip_grid *grid, const cJSON *item, 
     char **lines = NULL;
     uint32_t count = 0, capacity = 0;
     bool has_summary = false;
-    for (char *line = table_next_line(&text); line != NULL; line = table_next_line(&text)) {
+    for (char *line = csv_next_line(&text); line != NULL; line = csv_next_line(&text)) {
         lines = (char **)arena_array_reserve(arena, (void *)lines, count, &capacity, sizeof *lines);
         lines[count++] = line;
         has_summary = has_summary || (line[0] != '#' && find_summary(line).start != NULL);
