@@ -1,5 +1,6 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "sim/base/visible.h"
 #include "sim/command/about/commands.h"
 #include "sim/command/about/help.h"
 #include "sim/command/base/additions.h"
@@ -38,7 +39,10 @@ static enum exit_status unknown_command(const char *name) {
         names[count] = all_commands[count]->name;
     }
     const char *near = text_suggest(name, names, count);
-    fprintf(stderr, "spacelike: there is no command \"%s\"", name);
+    struct text shown = {0};
+    text_add_visible(&shown, name);
+    fprintf(stderr, "spacelike: there is no command \"%s\"", shown.bytes);
+    text_free(&shown);
     if (near != NULL) {
         fprintf(stderr, "; did you mean \"%s\"?", near);
     }

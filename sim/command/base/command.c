@@ -1,9 +1,12 @@
 #include "sim/command/base/command.h"
 
+#include "sim/base/memory.h"
+#include "sim/base/visible.h"
 #include "sim/command/base/additions.h"
 #include "sim/run/summary/summary.h"
 
 #include <stdarg.h>
+#include <stdlib.h>
 
 enum exit_status exit_worse(enum exit_status a, enum exit_status b) {
     static const int rank[] = {
@@ -38,12 +41,20 @@ void print_model_names(void) {
 }
 
 enum exit_status usage_error(const char *command, const char *format, ...) {
-    fprintf(stderr, "spacelike %s: ", command);
     va_list arguments;
     va_start(arguments, format);
-    vfprintf(stderr, format, arguments);
+    const size_t size = (size_t)vsnprintf(NULL, 0, format, arguments) + 1;
     va_end(arguments);
-    fprintf(stderr, "\nFor help: spacelike %s --help\n", command);
+    char *message = memory_new(size, 1);
+    va_start(arguments, format);
+    vsnprintf(message, size, format, arguments);
+    va_end(arguments);
+    message[size - 1 - (size > 1 && message[size - 2] == '\n')] = '\0';
+    struct text line = {0};
+    text_add_visible(&line, message); /* it quotes what the user typed, and has one line */
+    fprintf(stderr, "spacelike %s: %s\nFor help: spacelike %s --help\n", command, line.bytes, command);
+    text_free(&line);
+    free(message);
     return EXIT_INPUT;
 }
 

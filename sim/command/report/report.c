@@ -57,10 +57,12 @@ static const char *paint(const struct report_style *style, const char *colour) {
 }
 
 const char *report_verdict(enum verdict verdict, bool colour) {
-    static const char *const coloured[] = {TERMINAL_GREEN "holds" TERMINAL_PLAIN "       ",
-                                           TERMINAL_RED "violated" TERMINAL_PLAIN "    ",
-                                           TERMINAL_YELLOW "inconclusive" TERMINAL_PLAIN};
+    static const char *const colours[] = {TERMINAL_GREEN, TERMINAL_RED, TERMINAL_YELLOW};
+    static char coloured[3][48];
     static const char *const bare[] = {"holds       ", "violated    ", "inconclusive"};
+    const int length = (int)strcspn(bare[verdict], " ");
+    snprintf(coloured[verdict], sizeof coloured[verdict], "%s%.*s%s%s", colours[verdict], length, bare[verdict],
+             TERMINAL_PLAIN, bare[verdict] + length);
     return colour ? coloured[verdict] : bare[verdict];
 }
 

@@ -294,7 +294,9 @@ static bool is_error(enum exit_status status) {
 
 void report_last_status(enum exit_status status, struct last_line line, const char *rest, FILE *to) {
     if (is_error(status)) {
-        fprintf(to, "%s%s\n", wants_colour(to) ? TERMINAL_BOLD TERMINAL_RED "ERROR" TERMINAL_PLAIN : "ERROR", rest);
+        const bool has_colour = wants_colour(to);
+        fprintf(to, "%s%sERROR%s%s\n", has_colour ? TERMINAL_BOLD : "", has_colour ? TERMINAL_RED : "",
+                has_colour ? TERMINAL_PLAIN : "", rest);
     } else {
         report_last_line(verdict_of_exit(status), line, rest, to);
     }
@@ -302,7 +304,9 @@ void report_last_status(enum exit_status status, struct last_line line, const ch
 
 const char *report_status(enum exit_status status, bool colour) {
     if (is_error(status)) {
-        return colour ? TERMINAL_RED "error" TERMINAL_PLAIN "       " : "error       ";
+        static char coloured[48];
+        snprintf(coloured, sizeof coloured, "%serror%s       ", TERMINAL_RED, TERMINAL_PLAIN);
+        return colour ? coloured : "error       ";
     }
     return report_verdict(verdict_of_exit(status), colour);
 }

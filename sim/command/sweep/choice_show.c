@@ -177,7 +177,7 @@ void choice_print_verdict(const struct choice *choice, enum exit_status status, 
     }
     if (status == EXIT_HELD && out == choice->row_count) {
         const bool has_colour = wants_colour(stdout);
-        printf("%sNO DESIGN IS LEFT%s%s\n", has_colour ? TERMINAL_BOLD TERMINAL_RED : "",
+        printf("%s%sNO DESIGN IS LEFT%s%s\n", has_colour ? TERMINAL_BOLD : "", has_colour ? TERMINAL_RED : "",
                has_colour ? TERMINAL_PLAIN : "", rest.bytes);
     } else {
         report_last_status(status, line, rest.bytes, stdout);

@@ -13,6 +13,7 @@ HOST_CALLS(write_terminal) void write_terminal(int stream, const char *bytes, si
 }
 
 void terminal_guard(void) {
+    terminal_make_marks();
     if (terminal_stream_columns(stdout) > 0) {
         setlinebuf(stdout);
     }

@@ -25,17 +25,15 @@ static const struct {
     const char *file, *read;
 } files[] = {
     /* strings and characters */
-    {EDN("\"a\\n\\t\\r\\b\\f\\\"\\\\\\/\\'z\""), VALUE("\"a\n"
-                                                       "\t\r\010\f\"\\/'z\"")},
+    {EDN("\"a\\n\\t\\r\\b\\f\\\"\\\\\\/\\'z\""), VALUE("\"a␊␉␍␈␌\"\\/'z\"")},
     {EDN("\"\\u0041\\u007f\\u0080\\u00e9\\u07ff\\u0800\\u20ac\\uffff\\ud83d\\uDE00\""),
-     VALUE("\"A\177\302\200\303\251\337\277\340\240\200\342\202\254\357\277\277\360\237\230\200\"")},
+     VALUE("\"A␡·\303\251\337\277\340\240\200\342\202\254·\360\237\230\200\"")},
     {EDN("\"\\ud83d\\u0041 \\ud83dx \\udc00\""), VALUE("\"\\ud83dA \\ud83dx \\udc00\"")},
     {EDN("\"\\ud800\\udc00\\udbff\\udfff\\ud83d\\ue000\""),
      VALUE("\"\360\220\200\200\364\217\277\277\\ud83d\356\200\200\"")},
     {EDN("\"two\n"
          "lines\""),
-     VALUE("\"two\n"
-           "lines\"")},
+     VALUE("\"two␊lines\"")},
     {EDN("\"\n\"") " ]", "2:4: this bracket closes nothing"},
     {EDN("\"\\q\""), "1:43: " NO_ESCAPE},
     {EDN("\"\\u12g4\""), "1:43: " NO_ESCAPE},
@@ -184,7 +182,7 @@ static const struct {
     {"Some words (x_1), more.", "1:1: " NO_OPERATION},
     {"a", "1:1: " NO_OPERATION},
     {",a\n", "1:2: " NO_OPERATION},
-    {"; a comment, in EDN\n[]", ""},
+    {"a,,b\n", "1:1: " NO_OPERATION},
     {"," HEADER ",\n"
      "0,0,1,write,7,5,0,0,100,200,ok,\n",
      "line 2: process 1 write key 7 5 [1-2]\n"},

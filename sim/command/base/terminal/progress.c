@@ -1,5 +1,6 @@
 #include "sim/command/base/terminal/progress.h"
 
+#include "sim/base/text.h"
 #include "sim/base/wall_clock.h"
 #include "sim/command/base/terminal/terminal.h"
 
@@ -17,7 +18,8 @@ void progress_print(const char *format, ...) {
     va_start(arguments, format);
     vsnprintf(line, sizeof line, format, arguments);
     va_end(arguments);
-    fprintf(stderr, TERMINAL_START "  %.*s " TERMINAL_CLEAR_REST, (int)terminal_width(stderr) - MARGIN, line);
+    fprintf(stderr, "%s  %.*s %s", TERMINAL_START, text_fit(line, (int)terminal_width(stderr) - MARGIN), line,
+            TERMINAL_CLEAR_REST);
     fflush(stderr);
 }
 

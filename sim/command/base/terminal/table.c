@@ -30,8 +30,8 @@ void table_end_row(struct table *table) {
 static int width_of(const char *text) {
     size_t width = 0;
     while (*text != '\0') {
-        if ((unsigned char)*text == TERMINAL_MARK && text[1] != '\0') {
-            text += 2;
+        if (terminal_is_mark(text)) {
+            text += TERMINAL_MARK_BYTES;
         } else {
             width += text_next_width(&text);
         }

@@ -5,17 +5,35 @@
  * characters as they are. Everywhere, a byte that is not UTF-8 becomes '?'. */
 #include "sim/command/base/terminal/terminal.h"
 
+#include "sim/base/hash.h"
 #include "sim/base/visible.h"
+#include "sim/base/wall_clock.h"
 #include "sim/command/base/terminal/terminal_stream.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-static const char *sequence_of(unsigned char mark) {
-    static const char *const sequences[] = {
-        ['b'] = "\x1b[1m",  ['d'] = "\x1b[2m",  ['p'] = "\x1b[0m", ['r'] = "\x1b[31m", ['g'] = "\x1b[32m",
-        ['y'] = "\x1b[33m", ['c'] = "\r\x1b[K", ['k'] = "\x1b[K",  ['s'] = "\r"};
-    return mark < sizeof sequences / sizeof *sequences && sequences[mark] != NULL ? sequences[mark] : "?";
+char terminal_marks[TERMINAL_MARKS][TERMINAL_MARK_BYTES + 1];
+
+static const char *const sequences[TERMINAL_MARKS] = {"\x1b[1m",  "\x1b[2m",  "\x1b[0m", "\x1b[31m", "\x1b[32m",
+                                                      "\x1b[33m", "\r\x1b[K", "\x1b[K",  "\r"};
+
+/* The key's bytes only continue characters. So the beginning of a mark without its end is shown like any bad UTF-8. */
+void terminal_make_marks(void) {
+    const double now = wall_seconds();
+    const uint64_t key = hash_bytes(&now, sizeof now);
+    for (int i = 0; i < TERMINAL_MARKS; i++) {
+        terminal_marks[i][0] = (char)TERMINAL_MARK;
+        for (int k = 1; k <= TERMINAL_KEY_BYTES; k++) {
+            terminal_marks[i][k] = (char)(0x80 | (key >> 8 * k & 0x3f));
+        }
+        terminal_marks[i][TERMINAL_MARK_BYTES - 1] = (char)('a' + i);
+    }
+}
+
+bool terminal_is_mark(const char *text) {
+    return (unsigned char)*text == TERMINAL_MARK && strncmp(text, terminal_marks[0], TERMINAL_MARK_BYTES - 1) == 0 &&
+           text[TERMINAL_MARK_BYTES - 1] != '\0';
 }
 
 /* GitHub's runner obeys a line that begins with "::" after any kind of blanks, or that contains "##[". */
@@ -57,16 +75,32 @@ static void add_character(struct terminal_text *text, struct text *out) {
     text->held = text->length = 0;
 }
 
+/* False: the byte shows that this is no mark. */
+static bool continue_mark(struct terminal_text *text, unsigned char byte, struct text *out) {
+    const bool is_last = text->marked == TERMINAL_MARK_BYTES - 1;
+    if (!is_last && (char)byte == terminal_marks[0][text->marked]) {
+        text->marked++;
+        return true;
+    }
+    const bool is_mark = is_last && byte >= 'a' && byte < 'a' + TERMINAL_MARKS;
+    for (; !is_mark && text->marked > 0; text->marked--) {
+        text_add(out, "?");
+    }
+    text_add(out, "%s", is_mark ? sequences[byte - 'a'] : "");
+    text->marked = 0;
+    return is_mark;
+}
+
 static void add_byte(struct terminal_text *text, unsigned char byte, struct text *out) {
     bool continues = byte >= 0x80 && byte < 0xc0;
     if (text->held > 0 && !continues) {
         add_character(text, out); /* cut short */
     }
-    if (text->is_marked) {
-        text->is_marked = false;
-        text_add(out, "%s", sequence_of(byte));
-    } else if (byte == TERMINAL_MARK && !text->is_log && !text->is_plain) {
-        text->is_marked = true;
+    if (text->marked > 0 && continue_mark(text, byte, out)) {
+        return;
+    }
+    if (byte == TERMINAL_MARK && !text->is_log && !text->is_plain) {
+        text->marked = 1;
     } else if (continues && text->held == 0) {
         text_add(out, "?");
     } else {

@@ -10,17 +10,21 @@
  * except line breaks and tabs, and the marks below take effect. */
 void terminal_guard(void);
 
-/* Print these marks only if is_terminal or wants_colour is true. Their first byte never occurs in UTF-8 text. */
-#define TERMINAL_MARK 0xff
-#define TERMINAL_BOLD "\377b"
-#define TERMINAL_DIM "\377d"
-#define TERMINAL_PLAIN "\377p"
-#define TERMINAL_RED "\377r"
-#define TERMINAL_GREEN "\377g"
-#define TERMINAL_YELLOW "\377y"
-#define TERMINAL_CLEAR "\377c" /* clears the line, and returns to its start */
-#define TERMINAL_CLEAR_REST "\377k"
-#define TERMINAL_START "\377s" /* returns to the start of the line */
+/* Print these marks only if is_terminal or wants_colour is true. A mark is a byte that UTF-8 never has, a key, and a
+ * letter. Each process has another key, so that no text from a file can be a mark. */
+enum { TERMINAL_MARK = 0xff, TERMINAL_KEY_BYTES = 6, TERMINAL_MARK_BYTES = TERMINAL_KEY_BYTES + 2, TERMINAL_MARKS = 9 };
+extern char terminal_marks[TERMINAL_MARKS][TERMINAL_MARK_BYTES + 1];
+#define TERMINAL_BOLD terminal_marks[0]
+#define TERMINAL_DIM terminal_marks[1]
+#define TERMINAL_PLAIN terminal_marks[2]
+#define TERMINAL_RED terminal_marks[3]
+#define TERMINAL_GREEN terminal_marks[4]
+#define TERMINAL_YELLOW terminal_marks[5]
+#define TERMINAL_CLEAR terminal_marks[6] /* clears the line, and returns to its start */
+#define TERMINAL_CLEAR_REST terminal_marks[7]
+#define TERMINAL_START terminal_marks[8] /* returns to the start of the line */
+
+bool terminal_is_mark(const char *text); /* whether it begins with one */
 
 bool is_terminal(FILE *stream);      /* true if the stream supports cursor movement and colours */
 size_t terminal_width(FILE *stream); /* in characters; 100 if the width is unknown */

@@ -56,6 +56,7 @@ static void guard_stream(struct guard *guard, FILE **stream, int file) {
 }
 
 void terminal_guard(void) {
+    terminal_make_marks();
     guard_stream(&guards[0], &stdout, STDOUT_FILENO);
     guard_stream(&guards[1], &stderr, STDERR_FILENO);
     if (guards[0].stream != NULL && !guards[0].text.is_plain) {

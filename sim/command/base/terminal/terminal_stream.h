@@ -16,10 +16,12 @@ struct terminal_text {
     bool is_plain;     /* a file, or another pipe: it has no marks, and gets control characters as they are */
     bool has_words;    /* the line has more than blanks and one colon so far */
     char last[2];      /* the last two bytes, the newest first */
-    bool is_marked;    /* the next byte selects one of our sequences */
+    int marked;        /* bytes of a mark received so far */
     char character[5]; /* the incomplete UTF-8 character */
     int held, length;  /* bytes received of that character, and its full length */
 };
+
+void terminal_make_marks(void);
 
 /* Adds the text for the terminal to `out`: visible signs for control characters, escape sequences for marks. */
 void terminal_text_add(struct terminal_text *text, const char *bytes, size_t length, struct text *out);

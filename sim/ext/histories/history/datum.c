@@ -3,6 +3,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "sim/base/visible.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -148,5 +149,6 @@ bool read_fail(struct read_error *error, const struct datum *where, const char *
     va_start(arguments, format);
     vsnprintf(error->text, sizeof error->text, format, arguments);
     va_end(arguments);
+    visible_make_line(error->text, strlen(error->text));
     return false;
 }

@@ -3,6 +3,7 @@
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "sim/base/visible.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -115,7 +116,10 @@ const char *values_show(const struct values *values, value_id id, char *text, si
                          : value->kind == VALUE_KIND_CHARACTER ? "\\"
                                                                : "";
     const char *after = value->kind == VALUE_KIND_STRING ? "\"" : "";
-    int length = snprintf(text, size, "%s%s%s", before, values_text(values, id), after);
+    struct text visible = {0};
+    text_add_visible(&visible, values_text(values, id));
+    int length = snprintf(text, size, "%s%s%s", before, visible.bytes, after);
+    text_free(&visible);
     if ((size_t)length >= size && size > 4) {
         memcpy(text + size - 4, "...", 4);
     }
