@@ -495,6 +495,8 @@ scripts = [
   'command/run/verdicts',
   'command/base/files',
   'command/base/outputs',
+  'command/base/own_files',
+  'command/base/saved_again',
   'command/base/pairs',
   'command/base/agreement',
   'command/base/unfinished',
@@ -562,6 +564,7 @@ foreach model : ['raft', 'paxos', 'quorum', 'feed']
   test('models-job-' + model, find_program('models/job'), args: [spacelike, model], protocol: 'tap', suite: 'strict')
 endforeach
 
+test('command-base-users_text', find_program('command/base/users_text'), args: [spacelike], protocol: 'tap', suite: 'slow')
 test('command-base-pairs-all', find_program('command/base/pairs'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
 # Interrupts the same long commands at many more moments.
 test('command-interrupted-often', find_program('command/interrupted'), args: [spacelike, '20'], protocol: 'tap', suite: 'full')

@@ -59,6 +59,7 @@ command_sources = [
   'base/option_values.c',
   'base/options.c',
   'base/outputs.c',
+  'base/result_kinds.c',
   'base/written_scenario.c',
   'base/pages/page.c',
   'base/varied_replicas.c',

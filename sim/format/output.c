@@ -1,6 +1,9 @@
 #include "sim/format/output.h"
 
+#include "sim/base/memory.h"
+
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -35,49 +38,46 @@ static bool make_folder(const char *folder, struct text *error) {
     return true;
 }
 
-/* Writes all of `content`; false with the reason in errno. */
-static bool write_all(FILE *file, const struct text *content) {
-    if (content->length > 0 && fwrite(content->bytes, 1, content->length, file) != content->length) {
-        return false;
+/* The descriptor of this process that a link such as /dev/stdout leads to; -1: none. Opening that link again would
+ * empty the file, and write over what goes to the descriptor. */
+static int find_descriptor(const char *path) {
+    enum { MOST_DESCRIPTORS = 256 };
+    struct stat target, it;
+    if (lstat(path, &target) != 0 || !S_ISLNK(target.st_mode) || stat(path, &target) != 0) {
+        return -1;
     }
-    /* Pipes and devices cannot be synced, and have nothing that could be lost. */
-    return fflush(file) == 0 && (fsync(fileno(file)) == 0 || errno == EINVAL || errno == ENOTSUP);
+    for (int descriptor = STDOUT_FILENO; descriptor < MOST_DESCRIPTORS; descriptor++) {
+        if (fstat(descriptor, &it) == 0 && it.st_dev == target.st_dev && it.st_ino == target.st_ino &&
+            (fcntl(descriptor, F_GETFL) & O_ACCMODE) != O_RDONLY) {
+            return descriptor;
+        }
+    }
+    return -1;
 }
 
-static bool write_to(const char *path, const struct text *content, int *reason) {
-    FILE *file = fopen(path, "wb");
-    if (file == NULL) {
-        *reason = errno;
-        return false;
-    }
-    bool is_written = write_all(file, content);
-    *reason = errno;
-    if (fclose(file) != 0 && is_written) {
-        is_written = false;
-        *reason = errno;
-    }
-    return is_written;
-}
-
-/* Writes to a temporary name beside `path`. */
-static bool write_temporary(const char *path, const struct text *content, char *temporary, struct text *error) {
-    int reason;
-    if (snprintf(temporary, PATH_BYTES, "%s.%ld.tmp", path, (long)getpid()) >= PATH_BYTES) {
-        text_add(error, "%s: the path is too long\n", path);
-        return false;
-    }
-    if (!write_to(temporary, content, &reason)) {
-        text_add(error, "%s: cannot write here: %s; it was not saved\n", path, strerror(reason));
-        unlink(temporary);
-        return false;
-    }
-    return true;
-}
-
-/* Devices and pipes are written to directly, not replaced by a new file. */
-static bool is_special(const char *path) {
+bool output_is_stream(const char *path) {
     struct stat status;
-    return stat(path, &status) == 0 && !S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode);
+    return stat(path, &status) == 0 && !S_ISDIR(status.st_mode) &&
+           (!S_ISREG(status.st_mode) || find_descriptor(path) >= 0);
+}
+
+bool output_has_content(const char *path) {
+    struct stat status;
+    return stat(path, &status) == 0 && S_ISREG(status.st_mode) && status.st_size > 0 && !output_is_stream(path);
+}
+
+/* The name that a complete new file takes: `path`, or the file that it links to. The caller frees it. NULL: a new file
+ * would not do, because this is a stream, a link to nothing, or one of several names of a file. */
+static char *find_target(const char *path) {
+    struct stat status;
+    if (lstat(path, &status) != 0) {
+        return memory_text(path);
+    }
+    const bool is_link = S_ISLNK(status.st_mode);
+    if (output_is_stream(path) || stat(path, &status) != 0 || (S_ISREG(status.st_mode) && status.st_nlink > 1)) {
+        return NULL;
+    }
+    return is_link ? realpath(path, NULL) : memory_text(path);
 }
 
 /* ---- Before the work ---- */
@@ -104,17 +104,19 @@ static bool check_folder(const char *path, const char *folder, struct text *erro
 
 bool output_check_file(const char *path, struct text *error) {
     struct stat status;
-    if (is_special(path)) {
-        return true;
-    }
     if (stat(path, &status) == 0 && S_ISDIR(status.st_mode)) {
         text_add(error, "%s: cannot write here: this is a folder; expected the name of a file\n", path);
         return false;
     }
+    char *target = find_target(path);
+    if (target == NULL) {
+        return true;
+    }
     struct text folder = {0};
-    folder_of(path, &folder);
+    folder_of(target, &folder);
     bool is_good = check_folder(path, folder.bytes, error);
     text_free(&folder);
+    free(target);
     return is_good;
 }
 
@@ -144,12 +146,42 @@ void output_fail(struct output_stream *stream) {
     }
 }
 
-struct output_stream output_open(const char *path) {
-    struct output_stream stream = {.path = path};
-    if (!is_special(path)) {
-        text_add(&stream.temporary, "%s.%ld.tmp", path, (long)getpid());
+#ifdef __wasi__ /* which has no modes, and cannot copy a descriptor; the launcher's rename keeps the mode */
+static FILE *open_in_place(const char *path) {
+    return fopen(path, output_is_stream(path) ? "ab" : "wb");
+}
+
+static FILE *open_temporary(const char *temporary, const char *target) {
+    (void)target;
+    return fopen(temporary, "wb");
+}
+#else
+static FILE *open_in_place(const char *path) {
+    const int descriptor = find_descriptor(path);
+    fflush(stdout);
+    return descriptor >= 0 ? fdopen(fcntl(descriptor, F_DUPFD_CLOEXEC, 0), "wb") : fopen(path, "wb");
+}
+
+/* It gets the mode of the file that it will replace, and the owner too if this process may give files away. */
+static FILE *open_temporary(const char *temporary, const char *target) {
+    struct stat old;
+    const bool has_old = stat(target, &old) == 0;
+    unlink(temporary); /* a killed process with the same number may have left it */
+    const int file = open(temporary, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, has_old ? 0600 : 0666);
+    if (file >= 0 && has_old) {
+        const bool has_group = fchown(file, old.st_uid, old.st_gid) == 0 || fchown(file, (uid_t)-1, old.st_gid) == 0;
+        fchmod(file, old.st_mode & (has_group ? 0777 : 0707));
     }
-    stream.file = fopen(stream.temporary.length > 0 ? stream.temporary.bytes : path, "wb");
+    return file >= 0 ? fdopen(file, "wb") : NULL;
+}
+#endif
+
+struct output_stream output_open(const char *path) {
+    struct output_stream stream = {.path = path, .target = find_target(path)};
+    if (stream.target != NULL) {
+        text_add(&stream.temporary, "%s.%ld.tmp", stream.target, (long)getpid());
+    }
+    stream.file = stream.target != NULL ? open_temporary(stream.temporary.bytes, stream.target) : open_in_place(path);
     if (stream.file == NULL) {
         output_fail(&stream);
     }
@@ -181,28 +213,41 @@ FILE *output_open_scratch(struct output_stream *stream) {
     return file;
 }
 
-bool output_close(struct output_stream *stream, struct text *error) {
-    const char *path = stream->path, *temporary = stream->temporary.bytes;
-    if (stream->reason == 0 && !write_all(stream->file, &(struct text){0})) {
+/* Closes the file, which keeps its temporary name. */
+static bool finish_stream(struct output_stream *stream, struct text *error) {
+    /* Pipes and devices cannot be synced, and have nothing that could be lost. */
+    if (stream->reason == 0 &&
+        (fflush(stream->file) != 0 || (fsync(fileno(stream->file)) != 0 && errno != EINVAL && errno != ENOTSUP))) {
         output_fail(stream);
     }
     if (stream->file != NULL && fclose(stream->file) != 0) {
         output_fail(stream);
     }
     if (stream->temporary.length >= PATH_BYTES) {
-        text_add(error, "%s: the path is too long\n", path);
+        text_add(error, "%s: the path is too long\n", stream->path);
     } else if (stream->reason != 0) {
-        text_add(error, "%s: cannot write here: %s%s\n", path, strerror(stream->reason),
-                 temporary != NULL ? "; it was not saved" : "");
-    } else if (temporary != NULL && rename(temporary, path) != 0) {
-        output_fail(stream);
-        text_add(error, "%s: cannot put the file in place: %s\n", path, strerror(stream->reason));
+        text_add(error, "%s: cannot write here: %s%s\n", stream->path, strerror(stream->reason),
+                 stream->target != NULL ? "; it was not saved" : "");
     }
-    if (stream->reason != 0 && temporary != NULL) {
-        unlink(temporary);
+    return stream->reason == 0;
+}
+
+/* Gives a finished file its name if it is wanted, and else removes it. Returns whether it is in place. */
+static bool end_stream(struct output_stream *stream, bool is_wanted, struct text *error) {
+    if (stream->target != NULL && is_wanted && rename(stream->temporary.bytes, stream->target) != 0) {
+        text_add(error, "%s: cannot put the file in place: %s\n", stream->path, strerror(errno));
+        is_wanted = false;
+    }
+    if (stream->target != NULL && !is_wanted) {
+        unlink(stream->temporary.bytes);
     }
     text_free(&stream->temporary);
-    return stream->reason == 0;
+    free(stream->target);
+    return is_wanted;
+}
+
+bool output_close(struct output_stream *stream, struct text *error) {
+    return end_stream(stream, finish_stream(stream, error), error);
 }
 
 bool output_write_file(const char *path, const struct text *content, struct text *error) {
@@ -212,44 +257,30 @@ bool output_write_file(const char *path, const struct text *content, struct text
 }
 
 bool output_write(const char *folder, const struct output_file *files, size_t count, struct text *error) {
-    enum { MOST_FILES = 64 };
-    static char paths[MOST_FILES][PATH_BYTES], temporaries[MOST_FILES][PATH_BYTES];
-    if (count > MOST_FILES || !make_folder(folder, error)) {
-        return false;
+    struct output_stream *streams = memory_new(count + 1, sizeof *streams);
+    char **paths = memory_new(count + 1, sizeof *paths);
+    bool is_good = make_folder(folder, error);
+    size_t opened = 0;
+    for (; opened < count && is_good; opened++) {
+        paths[opened] = memory_format("%s/%s", folder, files[opened].name);
+        streams[opened] = output_open(paths[opened]);
+        output_add(&streams[opened], files[opened].content.bytes, files[opened].content.length);
+        is_good = finish_stream(&streams[opened], error);
     }
-    size_t written = 0;
-    while (written < count) {
-        if (snprintf(paths[written], PATH_BYTES, "%s/%s", folder, files[written].name) >= PATH_BYTES) {
-            text_add(error, "%s: the path is too long\n", folder);
-            break;
-        }
-        if (!write_temporary(paths[written], &files[written].content, temporaries[written], error)) {
-            break;
-        }
-        written++;
+    for (size_t i = 0; i < opened; i++) {
+        is_good = end_stream(&streams[i], is_good, error);
+        free(paths[i]);
     }
-    bool is_complete = written == count;
-    for (size_t i = 0; i < written; i++) {
-        if (!is_complete) {
-            unlink(temporaries[i]);
-        } else if (rename(temporaries[i], paths[i]) != 0) {
-            text_add(error, "%s: cannot put the file in place: %s\n", paths[i], strerror(errno));
-            unlink(temporaries[i]);
-            is_complete = false;
-            for (size_t k = i + 1; k < written; k++) {
-                unlink(temporaries[k]);
-            }
-            break;
-        }
-    }
-    return is_complete;
+    free(paths);
+    free(streams);
+    return is_good;
 }
 
 /* ---- Files that a person may have changed ---- */
 
 bool output_loses_nothing(const char *path, const struct text *content) {
     char block[4096];
-    if (is_special(path)) { /* it keeps nothing, and reading it might never end */
+    if (output_is_stream(path)) { /* it keeps nothing, and reading it might never end */
         return true;
     }
     FILE *file = fopen(path, "rb");

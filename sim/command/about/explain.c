@@ -503,7 +503,7 @@ static const struct option_row rows[] = {
     {.name = "--scenario", .needs = "--template", .excludes = "--out", .help = "print the template's scenario instead"},
     {ROW_OUT_FOLDER, .needs = "--template",
      .help = "write source and scenario there, and say how to build, run and check them"},
-    {ROW_REPLACE},
+    {ROW_REPLACE, .needs = "--out"},
     {0},
 };
 

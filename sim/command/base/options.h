@@ -9,6 +9,7 @@
 #define SIM_COMMAND_BASE_OPTIONS_H
 
 #include "sim/base/text.h"
+#include "sim/command/base/result_kinds.h"
 #include "sim/host/worker_process.h"
 #include "sim/scenario/scenario.h"
 
@@ -31,7 +32,7 @@ enum option_path {
     PATH_NONE,
     PATH_INPUT,
     PATH_DATABASE, /* is read, and added to */
-    PATH_RESULT,   /* a file that replaces an older result */
+    PATH_RESULT,   /* a file that replaces an older result of its kind */
     PATH_FOLDER,   /* a folder for such files */
     PATH_SCENARIO, /* a file that people edit afterwards */
     PATH_VARIES    /* depends on the rest of the command line; the command calls outputs_check_as */
@@ -42,13 +43,14 @@ struct option_row {
     const char *alias; /* another name, or NULL */
     enum option_type type;
     enum option_path path;
-    const char *value;          /* the value's name in the help: "FILE.html" */
-    const char *help;           /* without line breaks, and without what the other fields say */
-    const char *heading;        /* begins a part of the help */
-    const char *usual;          /* the default, as it would be typed */
-    const char *otherwise;      /* the default in words, if the command works it out */
-    const char *alone;          /* the value if no "=" follows the name; NULL: the next word is the value */
-    uint64_t least, most;       /* `most` 0: no limit */
+    const struct result_kind *result; /* for PATH_RESULT */
+    const char *value;                /* the value's name in the help: "FILE.html" */
+    const char *help;                 /* without line breaks, and without what the other fields say */
+    const char *heading;              /* begins a part of the help */
+    const char *usual;                /* the default, as it would be typed */
+    const char *otherwise;            /* the default in words, if the command works it out */
+    const char *alone;                /* the value if no "=" follows the name; NULL: the next word is the value */
+    uint64_t least, most;             /* `most` 0: no limit */
     const char *const *choices; /* ends with NULL, or after `most` names. For a range: a word that stands for `usual` */
     /*
      * Conditions, separated by spaces: "--report" (the option is given), "--model=kv" (with this value), "save" (the
@@ -78,10 +80,12 @@ struct option_row {
 #define ROW_JSON_FOR(words) .name = "--json", .help = (words)
 #define ROW_JSON ROW_JSON_FOR("print JSON")
 #define ROW_FILE(option, use) .name = (option), .type = OPTION_TEXT, .value = "FILE", .path = (use)
+#define ROW_RESULT(option, kind) ROW_FILE(option, PATH_RESULT), .result = &(kind)
 #define ROW_OUT_FILE(use) ROW_FILE("--out", use)
 #define ROW_OUT_FOLDER .name = "--out", .type = OPTION_TEXT, .value = "DIR", .path = PATH_FOLDER
-#define ROW_REPLACE .name = "--replace", .needs = "--out", .help = "overwrite what is there, even if you have edited it"
-#define ROW_REPORT .name = "--report", .type = OPTION_TEXT, .value = "FILE.html", .path = PATH_RESULT
+#define ROW_REPLACE .name = "--replace", .help = "let outputs overwrite files that you wrote or edited"
+#define ROW_REPORT                                                                                                     \
+    .name = "--report", .type = OPTION_TEXT, .value = "FILE.html", .path = PATH_RESULT, .result = &result_report
 #define ROW_PLAYER                                                                                                     \
     .name = "--player", .needs = "--report", .help = "let people play runs in the page, which adds 1.3 MB"
 #define ROW_METRIC .name = "--metric", .type = OPTION_METRIC, .value = "NAME", .repeats = true

@@ -1,5 +1,6 @@
 #include "sim/command/base/outputs.h"
 
+#include "sim/base/memory.h"
 #include "sim/command/base/paths.h"
 #include "sim/command/base/written_scenario.h"
 #include "sim/format/file.h"
@@ -12,16 +13,13 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#define ANOTHER_NAME "expected another name for the output"
+
 /* ---- Paths ---- */
 
 static const char *name_in(const char *path) {
     const char *slash = strrchr(path, '/');
     return slash != NULL ? slash + 1 : path;
-}
-
-static const char *ending_of(const char *path) {
-    const char *dot = strrchr(name_in(path), '.');
-    return dot != NULL ? dot : "";
 }
 
 static bool stat_folder_of(const char *path, struct stat *status) {
@@ -32,49 +30,81 @@ static bool stat_folder_of(const char *path, struct stat *status) {
     return is_there;
 }
 
-/* Also through links, and if the file does not exist yet. Devices and pipes can be shared. */
+/* Also through links, and if the file does not exist yet. Streams can be shared. */
 static bool is_same_file(const char *a, const char *b) {
     struct stat one, other;
-    bool can_compare = stat(a, &one) == 0 ? S_ISREG(one.st_mode) && stat(b, &other) == 0
+    bool can_compare = stat(a, &one) == 0 ? S_ISREG(one.st_mode) && !output_is_stream(a) && stat(b, &other) == 0
                                           : strcmp(name_in(a), name_in(b)) == 0 && stat_folder_of(a, &one) &&
                                                 stat_folder_of(b, &other);
     return can_compare && one.st_dev == other.st_dev && one.st_ino == other.st_ino;
 }
 
-static bool has_content(const char *path) {
-    struct stat status;
-    return stat(path, &status) == 0 && S_ISREG(status.st_mode) && status.st_size > 0;
+/* ---- What this command reads and replaces. Files that a scenario names are known only once it is read. ---- */
+
+struct noted_file {
+    char *path;
+    const char *words; /* of an input: why it is one; of an output: its option */
+};
+
+struct noted_files {
+    struct noted_file *items;
+    size_t count;
+};
+
+static struct {
+    const char *command;
+    bool replaces_others; /* --replace is given */
+    struct noted_files inputs, replaced;
+} known;
+
+static const struct noted_file *find_noted(const struct noted_files *files, const char *path) {
+    for (size_t i = 0; i < files->count; i++) {
+        if (is_same_file(path, files->items[i].path)) {
+            return &files->items[i];
+        }
+    }
+    return NULL;
 }
 
-/* ---- Files that a scenario names ---- */
-
-/* The existing files that this command line will replace. */
-enum { MOST_REPLACED = 16 };
-static struct {
-    const char *command, *option;
-    struct stat status;
-} replaced[MOST_REPLACED];
-static size_t replaced_count;
-
-/* Ends the process, because some commands go on after a scenario that they cannot read, and then write their report. */
-static void refuse_if_replaced(const char *path) {
-    struct stat status;
-    for (size_t i = 0; i < replaced_count && stat(path, &status) == 0; i++) {
-        if (status.st_dev == replaced[i].status.st_dev && status.st_ino == replaced[i].status.st_ino) {
-            exit((int)usage_error(replaced[i].command,
-                                  "%s %s: this file is also an input, because a scenario names it; expected another "
-                                  "name for the output",
-                                  replaced[i].option, path));
-        }
+static void note_file(struct noted_files *files, const char *path, const char *words) {
+    bool is_new = true;
+    for (size_t i = 0; i < files->count && is_new; i++) {
+        is_new = strcmp(files->items[i].path, path) != 0;
+    }
+    if (is_new && output_has_content(path)) { /* an operand without a file may name a model */
+        files->items = memory_grow(files->items, files->count, sizeof *files->items);
+        files->items[files->count++] = (struct noted_file){memory_text(path), words};
     }
 }
 
-static void note_replaced(const char *command, const char *option, const char *path) {
-    assert(replaced_count < MOST_REPLACED);
-    if (has_content(path) && stat(path, &replaced[replaced_count].status) == 0) {
-        replaced[replaced_count].command = command;
-        replaced[replaced_count++].option = option;
-        source_watch_named_files(refuse_if_replaced);
+void outputs_protect(const char *path) {
+    note_file(&known.inputs, path, ", because --program names it");
+}
+
+/* May end the process, because some commands go on after a scenario that they cannot read, and then write their report.
+ */
+static void note_named_file(const char *path) {
+    static const char why[] = ", because a scenario names it";
+    const struct noted_file *output = find_noted(&known.replaced, path);
+    if (output != NULL) {
+        exit((int)usage_error(known.command, "%s %s: this file is also an input%s; " ANOTHER_NAME, output->words, path,
+                              why));
+    }
+    note_file(&known.inputs, path, why);
+}
+
+/* Adds why the file must stay. `kind` is that of the new result, or NULL for a scenario or a folder. */
+static void find_loss(const char *path, const struct result_kind *kind, struct text *problem) {
+    const struct noted_file *input = find_noted(&known.inputs, path);
+    if (input != NULL) {
+        text_add(problem, "this file is also an input%s; " ANOTHER_NAME, input->words);
+    } else if (kind == NULL || !output_has_content(path) || result_is_of_kind(path, kind)) {
+        return;
+    } else if (paths_holds_scenario(path)) {
+        text_add(problem, "this file is a scenario, which would be lost; " ANOTHER_NAME);
+    } else if (!known.replaces_others) {
+        text_add(problem, "this file is not %s that Spacelike wrote, and would be lost; " ANOTHER_NAME ", or --replace",
+                 kind->noun);
     }
 }
 
@@ -94,84 +124,88 @@ static const char *find_sharer(const struct invocation *line, const char *name, 
     return NULL;
 }
 
-/*
- * In `check --report *.edn`, the first input is taken for the output's name. Results and scenarios can both end with
- * .json, so for those the content decides.
- */
-static bool looks_like_input(const struct invocation *line, const char *path) {
-    const char *ending = ending_of(path);
-    bool is_alike = false;
-    for (int i = 0; i < line->operand_count; i++) {
-        is_alike = is_alike || strcmp(ending, ending_of(line->operands[i])) == 0;
-    }
-    return is_alike && ending[0] != '\0' && strcmp(ending, ".json") != 0;
-}
-
-static struct text protected_paths; /* each ends with a zero byte */
-
-void outputs_protect(const char *path) {
-    text_add_bytes(&protected_paths, path, strlen(path) + 1);
-}
-
-static bool belongs_to_program(const char *path) {
-    for (size_t at = 0; at < protected_paths.length; at += strlen(protected_paths.bytes + at) + 1) {
-        if (is_same_file(protected_paths.bytes + at, path)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static void find_loss(const struct invocation *line, const char *name, enum option_path use, struct text *problem) {
-    const char *path = option_text(line, name), *sharer = find_sharer(line, name, path);
-    bool is_operand = false, replaces = use == PATH_RESULT && has_content(path);
-    for (int i = 0; i < line->operand_count; i++) {
-        is_operand = is_operand || is_same_file(line->operands[i], path);
-    }
-    if (is_operand && has_content(path)) { /* otherwise the operand may name a model */
-        text_add(problem, "this file is also an input");
-    } else if (belongs_to_program(path)) {
-        text_add(problem, "this file is also an input, because --program names it");
-    } else if (sharer != NULL) {
-        text_add(problem, "%s names the same file", sharer);
-    } else if (replaces && paths_holds_scenario(path)) {
-        text_add(problem, "this file is a scenario, which would be lost");
-    } else if (replaces && looks_like_input(line, path)) {
-        text_add(problem, "this file looks like one of the inputs, and would be lost");
-    }
-}
-
-bool outputs_check_as(const struct invocation *line, const char *name, enum option_path use) {
+static bool check_output(const struct invocation *line, const char *name, enum option_path use,
+                         const struct result_kind *kind) {
     const char *path = option_text(line, name);
     struct text problem = {0};
-    assert(use == PATH_RESULT || use == PATH_FOLDER || use == PATH_SCENARIO);
+    assert(use == PATH_FOLDER || use == PATH_SCENARIO || (use == PATH_RESULT && kind != NULL));
     if (path == NULL) {
         return true;
     }
     if (!(use == PATH_FOLDER ? output_check_folder : output_check_file)(path, &problem)) {
         fprintf(stderr, "spacelike %s: %s: %s", line->command, name, problem.bytes);
     } else {
-        find_loss(line, name, use, &problem);
+        const char *sharer = find_sharer(line, name, path);
+        if (sharer != NULL) {
+            text_add(&problem, "%s names the same file; " ANOTHER_NAME, sharer);
+        } else {
+            find_loss(path, kind, &problem);
+        }
         if (problem.length > 0) {
-            usage_error(line->command, "%s %s: %s; expected another name for the output", name, path, problem.bytes);
+            usage_error(line->command, "%s %s: %s", name, path, problem.bytes);
         }
     }
-    note_replaced(line->command, name, path);
+    note_file(&known.replaced, path, name);
     bool is_good = problem.length == 0;
     text_free(&problem);
     return is_good;
 }
 
+bool outputs_check_as(const struct invocation *line, const char *name, enum option_path use) {
+    return check_output(line, name, use, NULL);
+}
+
+bool outputs_check_result(const struct invocation *line, const char *name, const struct result_kind *kind) {
+    return check_output(line, name, PATH_RESULT, kind);
+}
+
 bool outputs_check(const struct invocation *line) {
     bool is_good = true;
-    replaced_count = 0;
+    while (known.replaced.count > 0) {
+        free(known.replaced.items[--known.replaced.count].path);
+    }
+    known.command = line->command;
+    known.replaces_others = option_exists(line, "--replace") && option_given(line, "--replace");
+    for (int i = 0; i < line->operand_count; i++) {
+        note_file(&known.inputs, line->operands[i], "");
+    }
+    source_watch_named_files(note_named_file);
     for (size_t i = 0; i < line->option_count && is_good; i++) {
         const struct option_row *row = line->options[i].row;
         if (row->path == PATH_RESULT || row->path == PATH_FOLDER || row->path == PATH_SCENARIO) {
-            is_good = outputs_check_as(line, row->name, row->path);
+            is_good = check_output(line, row->name, row->path, row->result);
         }
     }
     return is_good;
+}
+
+/* ---- Results whose names the command chooses ---- */
+
+bool outputs_may_replace(const char *path, const struct result_kind *kind, struct text *error) {
+    struct text problem = {0};
+    find_loss(path, kind, &problem);
+    const bool is_good = problem.length == 0;
+    if (!is_good) {
+        text_add(error, "%s: %s\n", path, problem.bytes);
+    }
+    text_free(&problem);
+    return is_good;
+}
+
+bool outputs_may_write(const char *folder, const char *name, struct text *error) {
+    char *path = memory_format("%s/%s", folder, name);
+    const struct result_kind *kind = result_kind_named(name);
+    const bool is_good = kind == NULL || outputs_may_replace(path, kind, error);
+    free(path);
+    return is_good;
+}
+
+bool outputs_write_results(const char *folder, const struct output_file *files, size_t count, struct text *error) {
+    bool is_good = true;
+    for (size_t i = 0; i < count && is_good; i++) {
+        is_good = outputs_may_write(folder, files[i].name, error);
+    }
+    return is_good && output_write(folder, files, count, error);
 }
 
 /* ---- Scenarios ---- */
@@ -206,7 +240,8 @@ static bool write_as_asked(const struct invocation *line, const char *asked, con
                            struct text *path, struct text *error) {
     struct text marked = {0};
     written_scenario_mark(content, &marked);
-    bool is_free = option_given(line, "--replace") || !has_content(asked) || output_loses_nothing(asked, content);
+    bool is_free =
+        option_given(line, "--replace") || !output_has_content(asked) || output_loses_nothing(asked, content);
     enum written_origin origin = is_free ? WRITTEN_UNCHANGED : written_scenario_origin(asked);
     if (origin == WRITTEN_BY_HAND) {
         output_unused_path(asked, &marked, path);
@@ -264,7 +299,7 @@ bool outputs_write_script(const struct invocation *line, const struct text *cont
 }
 
 bool outputs_check_scenario(const struct invocation *line, const char *path) {
-    if (!has_content(path)) {
+    if (!output_has_content(path)) {
         return true;
     }
     for (int i = 0; i < line->operand_count; i++) {
@@ -286,7 +321,7 @@ bool outputs_replace_scenario(const struct invocation *line, const char *folder,
     struct text path = {0};
     text_add(&path, "%s/%s", folder, name);
     written_scenario_mark(content, &file.content);
-    const bool may_be_edited = !option_given(line, "--replace") && has_content(path.bytes) &&
+    const bool may_be_edited = !option_given(line, "--replace") && output_has_content(path.bytes) &&
                                !output_loses_nothing(path.bytes, content) &&
                                written_scenario_origin(path.bytes) != WRITTEN_UNCHANGED;
     const bool is_written =

@@ -1,18 +1,26 @@
 /*
  * Keeps outputs from destroying anything. The rows of a command (options.h) say which options name inputs and outputs.
- * An output never replaces an input or another output, a result never replaces a scenario, and a scenario that someone
- * may have edited is replaced only on request.
+ * An output never replaces an input or another output, and a result never replaces a scenario. Only with --replace does
+ * a result replace a file of another kind (result_kinds.h), or a scenario one that someone may have edited.
  */
 #ifndef SIM_COMMAND_BASE_OUTPUTS_H
 #define SIM_COMMAND_BASE_OUTPUTS_H
 
 #include "sim/command/base/command.h"
+#include "sim/format/output.h"
 
 /* Checks every output before the work starts. Prints a message and returns false if one cannot or must not be written.
  * If a scenario turns out to name one of them as its input, reading that scenario ends the process with EXIT_INPUT. */
 bool outputs_check(const struct invocation *line);
 /* The same for an option with PATH_VARIES, once the command knows what it will write there. */
 bool outputs_check_as(const struct invocation *line, const char *name, enum option_path use);
+bool outputs_check_result(const struct invocation *line, const char *name, const struct result_kind *kind);
+
+/* The same rules for results whose names the command chooses. These return false with a message in `error`. */
+bool outputs_may_replace(const char *path, const struct result_kind *kind, struct text *error);
+bool outputs_may_write(const char *folder, const char *name, struct text *error); /* the name gives the kind */
+/* Like output_write, but writes nothing unless it may write all. */
+bool outputs_write_results(const char *folder, const struct output_file *files, size_t count, struct text *error);
 
 /*
  * The path for a scenario that was made from another: "shop.json" and "small" give "shop.small.json". It is next to the

@@ -2,6 +2,7 @@
 
 #include "sim/command/base/one_scenario.h"
 #include "sim/command/base/terminal/progress.h"
+#include "sim/format/output.h"
 #include "sim/host/stop.h"
 
 #include <stdarg.h>
@@ -57,7 +58,7 @@ const char *stopped_result_path(const char *path) {
         return path;
     }
     const bool is_folder = S_ISDIR(status.st_mode);
-    if (!is_folder && (!S_ISREG(status.st_mode) || status.st_size == 0)) {
+    if (!is_folder && !output_has_content(path)) {
         return path;
     }
     const char *slash = strrchr(path, '/'), *ending = strrchr(slash != NULL ? slash : path, '.');

@@ -7,6 +7,7 @@
 #include "sim/command/base/decisions_format.h"
 #include "sim/command/base/github.h"
 #include "sim/command/base/one_scenario.h"
+#include "sim/command/base/outputs.h"
 #include "sim/command/base/pages/page.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/base/terminal/progress.h"
@@ -138,7 +139,7 @@ static bool save(const struct hunt_options *options, const struct hunt_finding *
         decisions_add_format(&decisions);
     }
     files[1].content = decisions;
-    bool is_saved = output_write(folder, files, has_decisions ? 2 : 1, error);
+    bool is_saved = outputs_write_results(folder, files, has_decisions ? 2 : 1, error);
     text_free(&scenario);
     text_free(&decisions);
     text_free(&usual);
@@ -726,6 +727,7 @@ static const struct option_row rows[] = {
      .help = "where to save failures; other scenarios there are not overwritten"},
     {ROW_REPORT, .help = "write a page with the failures, and the stories of the first three"},
     {ROW_PLAYER},
+    {ROW_REPLACE},
     {.name = "--verbose",
      .excludes = "--json",
      .help = "also show the speed, the states that no run reached, and the whole scenario of each failure"},

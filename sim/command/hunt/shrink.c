@@ -226,7 +226,7 @@ static const struct option_row rows[] = {
      .otherwise = "NAME.small.json next to the scenario, or in the current folder if the scenario came with Spacelike; "
                   "NAME.small-2.json if that name is taken",
      .help = "output file; a script if its name ends with .steps"},
-    {ROW_REPLACE},
+    {ROW_REPLACE, .needs = "--out"},
     {.name = "--runs", .type = OPTION_NUMBER, .value = "N", .usual = "10000", .help = "maximum number of runs"},
     {ROW_FOR, .least = 1, .otherwise = "none; with --program, 4min", .help = "time limit"},
     {0},

@@ -5,6 +5,7 @@
 #include "sim/base/units.h"
 #include "sim/command/base/command.h"
 #include "sim/command/base/one_scenario.h"
+#include "sim/command/base/outputs.h"
 #include "sim/command/base/pages/page.h"
 #include "sim/command/base/pages/playable.h"
 #include "sim/command/base/stopped.h"
@@ -66,11 +67,14 @@ static void remove_other_transactions(const char *folder, const struct output_fi
         for (uint32_t i = 0; i < count && is_older; i++) {
             is_older = strcmp(entry->d_name, files[i].name) != 0;
         }
-        if (is_older && strcmp(entry->d_name, "transactions.edn") == 0) {
+        struct text refusal = {0};
+        if (is_older && strcmp(entry->d_name, "transactions.edn") == 0 &&
+            outputs_may_write(folder, entry->d_name, &refusal)) {
             unlinkat(dirfd(all), entry->d_name, 0);
         } else if (is_older) {
             fprintf(stderr, "spacelike run: %s/%s is not from this run\n", folder, entry->d_name);
         }
+        text_free(&refusal);
     }
     if (all != NULL) {
         closedir(all);
@@ -100,6 +104,22 @@ static void add_scenario_as_run(const struct run *run, struct text *out) {
     cJSON_Delete(tree);
 }
 
+/* Before the run, for the files that every run has. */
+static bool can_save_run(const char *command, const char *folder) {
+    static const char *const names[] = {"summary.json", "ops.csv",       "series.csv",  "attempts.csv",
+                                        SAVED_SCENARIO, "timeline.json", "timeline.csv"};
+    struct text error = {0};
+    bool is_good = true;
+    for (size_t i = 0; i < sizeof names / sizeof names[0] && is_good; i++) {
+        is_good = outputs_may_write(folder, names[i], &error);
+    }
+    if (!is_good) {
+        fprintf(stderr, "spacelike %s: %s", command, error.bytes);
+    }
+    text_free(&error);
+    return is_good;
+}
+
 static enum exit_status write_results(struct run *run, const struct run_account *account,
                                       const struct arguments *arguments, struct text *summary) {
     const char *folder = arguments->out;
@@ -127,7 +147,7 @@ static enum exit_status write_results(struct run *run, const struct run_account 
         folder = stopped_result_path(folder);
     }
     bool is_used = has_summary(folder);
-    bool is_written = output_write(folder, files, count, &error);
+    bool is_written = outputs_write_results(folder, files, count, &error);
     if (is_written && is_used) {
         remove_other_transactions(folder, files, count);
     }
@@ -441,6 +461,9 @@ static enum exit_status run_run(const struct invocation *line) {
                                             .json = arguments.json};
         return branch_run(&branching);
     }
+    if (arguments.out != NULL && !can_save_run(line->command, arguments.out)) {
+        return EXIT_INPUT;
+    }
     struct scenario *scenario =
         added_outputs_open(line, &arguments.added) ? single_read_only_one(line->operands[0], &reading) : NULL;
     const bool is_ready = scenario != NULL && begin_transcript(line, scenario, &arguments);
@@ -474,15 +497,16 @@ static const struct option_row rows[] = {
              "transactions.edn; for programs also their log, packets, files and cores"},
     {ROW_REPORT, .help = "write a page with pictures, tables and the story of each violation"},
     {ROW_PLAYER},
-    {ROW_FILE("--program-log", PATH_RESULT), .needs = "--program",
+    {ROW_RESULT("--program-log", result_program_log), .needs = "--program",
      .help = "write the logs of real servers and their clients, merged in simulated time"},
-    {ROW_FILE("--program-calls", PATH_RESULT), .needs = "--program",
+    {ROW_RESULT("--program-calls", result_program_calls), .needs = "--program",
      .help = "write each system call of your programs with its result, like strace"},
+    {ROW_REPLACE},
     {.name = "--at",
      .type = OPTION_DURATION,
      .value = "TIME",
      .heading = "What if?",
-     .allows = "--seed --set --design --branch --tie-salt --checker-steps --json --program --out",
+     .allows = "--seed --set --design --branch --tie-salt --checker-steps --json --program --out --replace",
      .help = "stop there, and show the state of every node and the messages in flight; with --out, each of your "
              "programs writes a core dump"},
     {.name = "--branch",

@@ -879,7 +879,7 @@ static enum exit_status run_baseline(const struct invocation *line) {
     if (baseline_check_sets(line) != EXIT_HELD) {
         return EXIT_INPUT;
     }
-    if (!is_check && !outputs_check_as(line, "--file", PATH_RESULT)) {
+    if (!is_check && !outputs_check_result(line, "--file", &result_baseline)) {
         return EXIT_INPUT;
     }
     struct sweep_plan plan;
@@ -902,6 +902,7 @@ static enum exit_status run_baseline(const struct invocation *line) {
 
 static const struct option_row rows[] = {
     {ROW_FILE("--file", PATH_VARIES), .is_required = true, .help = "the baseline"},
+    {ROW_REPLACE},
     {ROW_SEEDS, .usual = "1-5", .needs = "save",
      .help = "exactly these seeds; without it, a scenario whose failover varies gets more, up to 40"},
     {.name = "--band",

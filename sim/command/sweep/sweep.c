@@ -209,8 +209,9 @@ static const struct option_row rows[] = {
      .help = "run only part I of N, counted from 1, for several machines; join the parts with spacelike merge. auto/N "
              "takes I from the task number in a Slurm job array, or from JOB_COMPLETION_INDEX in Kubernetes; a "
              "repeated task gets the same I. auto also takes N from a complete Slurm array"},
-    {ROW_FILE("--csv", PATH_RESULT), .help = "write a row per run, a column per metric"},
+    {ROW_RESULT("--csv", result_sweep_csv), .help = "write a row per run, a column per metric"},
     {ROW_REPORT, .help = "write a page with line plots, heat maps, the Pareto front, tables, and what failed"},
+    {ROW_REPLACE},
     {0},
 };
 

@@ -77,7 +77,7 @@ static bool read_form(const struct invocation *line, struct view_order *order) {
     }
     order->opens_window = order->path == NULL;
     order->charts = chart;
-    return outputs_check_as(line, "--out", PATH_RESULT);
+    return out == NULL || outputs_check_result(line, "--out", result_kind_named(out));
 }
 
 /* Before a long run. */
@@ -204,7 +204,7 @@ enum exit_status view_write(struct view_pictures *pictures, const struct view_or
         return EXIT_INPUT;
     }
     bool is_written = order->path != NULL ? output_write_file(order->path, &pictures->files[0].content, &error)
-                                          : output_write(order->out, pictures->files, pictures->count, &error);
+                                          : outputs_write_results(order->out, pictures->files, pictures->count, &error);
     if (!is_written) {
         fprintf(stderr, "spacelike view: %s", error.bytes);
     }
@@ -318,9 +318,10 @@ static enum exit_status run_view(const struct invocation *line) {
 #define ANY_OUTPUT "--png --svg --pdf --out"
 
 static const struct option_row rows[] = {
-    {ROW_FILE("--png", PATH_RESULT), .excludes = "--svg --pdf --charts --out", .help = "write the picture there"},
-    {ROW_FILE("--svg", PATH_RESULT), .excludes = "--pdf --charts --out", .help = "the same as SVG"},
-    {ROW_FILE("--pdf", PATH_RESULT), .excludes = "--charts --out", .help = "the same as PDF"},
+    {ROW_RESULT("--png", result_png), .excludes = "--svg --pdf --charts --out", .help = "write the picture there"},
+    {ROW_RESULT("--svg", result_svg), .excludes = "--pdf --charts --out", .help = "the same as SVG"},
+    {ROW_RESULT("--pdf", result_pdf), .excludes = "--charts --out", .help = "the same as PDF"},
+    {ROW_REPLACE},
     {.name = "--chart",
      .type = OPTION_TEXT,
      .value = "NAME",

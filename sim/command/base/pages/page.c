@@ -1,5 +1,6 @@
 #include "sim/command/base/pages/page.h"
 
+#include "sim/command/base/outputs.h"
 #include "sim/command/base/stopped.h"
 #include "sim/format/output.h"
 #include "sim/host/stop.h"
@@ -45,7 +46,7 @@ bool page_try_write(const char *path, const struct text *page, FILE *say_to, str
         page = &marked;
     }
     path = stopped_result_path(path);
-    bool is_written = output_write_file(path, page, error);
+    bool is_written = outputs_may_replace(path, &result_report, error) && output_write_file(path, page, error);
     if (is_written) {
         fprintf(say_to, "report: %s\n", path);
     }

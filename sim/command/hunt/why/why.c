@@ -308,7 +308,7 @@ static const struct option_row rows[] = {
      .needs = "--settings",
      .help = "cure this finding, check or metric instead"},
     {ROW_OUT_FILE(PATH_SCENARIO), .needs = "--settings", .help = "save the cures as designs of a scenario"},
-    {ROW_REPLACE},
+    {ROW_REPLACE, .needs = "--out --png --svg"},
     {ROW_SEED},
     ROWS_MANY_RUNS,
     {.name = "--futures",
@@ -320,8 +320,8 @@ static const struct option_row rows[] = {
      .help = "branches from each moment: more of them reveal smaller differences"},
     {ROW_FOR, .least = 1, .otherwise = "none",
      .help = "time limit; the search then tries less, and gives its best answer"},
-    {ROW_FILE("--png", PATH_RESULT), .help = "also draw a picture"},
-    {ROW_FILE("--svg", PATH_RESULT), .help = "the same as SVG"},
+    {ROW_RESULT("--png", result_png), .help = "also draw a picture"},
+    {ROW_RESULT("--svg", result_svg), .help = "the same as SVG"},
     {0},
 };
 

@@ -234,7 +234,7 @@ static const struct option_row rows[] = {
     ROWS_MANY_RUNS,
     {ROW_OUT_FILE(PATH_SCENARIO),
      .help = "write the violation as a script (NAME.steps) or a scenario: run exits with 1 until the bug is fixed"},
-    {ROW_REPLACE},
+    {ROW_REPLACE, .needs = "--out"},
     {0},
 };
 

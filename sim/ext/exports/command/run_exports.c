@@ -131,8 +131,14 @@ static const char *const trace_formats[] = {"otlp", "otlp-lines", "perfetto", NU
 static const char *const trace_calls[] = {"critical", "all", NULL};
 static const char *const trace_clocks[] = {"true", "own", NULL};
 
+static const struct result_kind result_metrics = {"a file of metrics", "#HELPup1ifthenodereplies|#TYPEspacelike_"};
+static const struct result_kind result_log = {"a log of a run", "^[{]\"ts\":\"[^\"]*\",\"host\":\"[^\"]*\",\"level\":"};
+static const struct result_kind result_traces = {"a file of traces",
+                                                 "^[{]\"resourceSpans\":[[](]|.*\"scope\":[{]\"name\":\"spacelike\")|^["
+                                                 "{]\"displayTimeUnit\":\"ns\",\"traceEvents\":"};
+
 static const struct option_row export_rows[] = {
-    {ROW_FILE("--metrics", PATH_RESULT), .heading = "Monitoring",
+    {ROW_RESULT("--metrics", result_metrics), .heading = "Monitoring",
      .help = "write what a monitoring system would scrape, as OpenMetrics text"},
     {.name = "--every",
      .type = OPTION_DURATION,
@@ -141,13 +147,13 @@ static const struct option_row export_rows[] = {
      .otherwise = "15s",
      .needs = "--metrics --time-to-detect",
      .help = "time between two scrapes"},
-    {ROW_FILE("--log", PATH_RESULT),
+    {ROW_RESULT("--log", result_log),
      .help = "write the logs of nodes, clients and checkers as JSON lines, with each host's own time"},
     {.name = "--critical-path",
      .alias = "--where",
      .heading = "Where time goes",
      .help = "explain each median as round trips and waits, and show what the slowest 1% waited for"},
-    {ROW_FILE("--traces", PATH_RESULT),
+    {ROW_RESULT("--traces", result_traces),
      .help = "write traces of operations: OTLP JSON for Jaeger or Tempo; or trace events for ui.perfetto.dev, if the "
              "name contains \"perfetto\" or \"chrome\""},
     {.name = "--trace",

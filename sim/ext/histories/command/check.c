@@ -340,10 +340,11 @@ static const struct option_row rows[] = {
      .help = "step limit of a search"},
     {ROW_REPORT, .help = "write a page with all verdicts and findings"},
     {ROW_JSON},
-    {ROW_FILE("--svg", PATH_RESULT),
+    {ROW_RESULT("--svg", result_svg),
      .help = "draw why a history is not linearizable: operations as bars over time, the impossible one marked, and the "
              "longest order that explains the others"},
-    {ROW_FILE("--png", PATH_RESULT), .help = "the same as PNG"},
+    {ROW_RESULT("--png", result_png), .help = "the same as PNG"},
+    {ROW_REPLACE},
     {.name = "--dark", .needs = "--svg --png", .help = "use a dark background"},
     {0},
 };

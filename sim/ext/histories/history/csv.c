@@ -32,25 +32,34 @@ enum column {
 static const char *const column_names[COLUMN_COUNT + 1] = {
     "process", "kind", "key", "value", "expected", "result", "invoked_ns", "completed_ns", "outcome"};
 
-enum { HISTORY_BYTES_PER_BYTE = 32 }; /* a line of 13 fields has at least 25 bytes */
+enum { MOST_HEADER_BYTES = 4096, HISTORY_BYTES_PER_BYTE = 32 }; /* a line of 13 fields has at least 25 bytes */
 
-/* A file counts as a table if its first line has at least two words between commas, semicolons or tabs, whatever the
- * columns. Others may be empty, as above the row numbers that pandas writes. */
+/* Whether the first line names one of our columns that no other format has. */
+static bool has_own_column(const char *bytes, size_t length) {
+    char *line = memory_part(bytes, length < MOST_HEADER_BYTES ? length : MOST_HEADER_BYTES);
+    line[strcspn(line, "\r\n{[")] = '\0';
+    const bool has_it = strstr(line, column_names[COLUMN_INVOKED]) != NULL;
+    free(line);
+    return has_it;
+}
+
+/* A file also counts as a table if its first line has at least two words between commas, semicolons or tabs, whatever
+ * the columns. */
 bool recorded_is_csv(const char *bytes, size_t length) {
-    uint32_t words = 0;
+    uint32_t separators = 0;
     size_t word = 0;
     for (size_t i = 0; i < length && bytes[i] != '\n' && bytes[i] != '\r'; i++) {
-        const unsigned char byte = (unsigned char)bytes[i];
-        if (byte == ',' || byte == '\t' ||
-            (byte == ';' && words > 0)) { /* before any word, ';' begins a comment of EDN */
-            word = 0;
-        } else if (isalpha(byte) || byte == '"' || (word > 0 && (isdigit(byte) || strchr("_ -.()/", byte) != NULL))) {
-            words += word++ == 0;
-        } else if (byte != ' ') {
-            return false;
+        bool is_separator = bytes[i] == ',' || bytes[i] == ';' || bytes[i] == '\t';
+        bool is_letter = isalpha((unsigned char)bytes[i]) || bytes[i] == '"' || (word > 0 && bytes[i] == '_');
+        if (is_separator ? word == 0
+                         : !is_letter && (word == 0 || strchr(" -.()/", bytes[i]) == NULL) &&
+                               !(word > 0 && isdigit((unsigned char)bytes[i]))) {
+            return has_own_column(bytes, length);
         }
+        separators += is_separator;
+        word = is_separator ? 0 : word + 1;
     }
-    return words >= 2;
+    return separators > 0;
 }
 
 static bool read_kind(struct csv_table *table, struct operation *operation) {

@@ -1,6 +1,7 @@
 #include "sim/ext/programs/command/program_files.h"
 
 #include "sim/base/memory.h"
+#include "sim/command/base/outputs.h"
 #include "sim/ext/programs/process/machine/folder.h"
 #include "sim/ext/programs/process/machine/machine.h"
 #include "sim/ext/programs/process/packets/capture.h"
@@ -82,7 +83,7 @@ static bool write_records(const struct run *run, struct life *const *lives, cons
     struct text error = {0};
     program_log_add_all(&files[0].content, outside_log(run->cluster));
     capture_write(lives, run->scenario->node_count, &files[1].content);
-    const bool is_written = output_write(folder, files, 2, &error);
+    const bool is_written = outputs_write_results(folder, files, 2, &error);
     if (!is_written) {
         fprintf(stderr, "spacelike run: %s", error.bytes);
     }

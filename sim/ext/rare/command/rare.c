@@ -425,6 +425,8 @@ static enum exit_status run_rare(const struct invocation *line) {
     return status;
 }
 
+static const struct result_kind result_nines = {"a file of nines", "^[{]\"schema\":.*\"objectives\":[[]\"nines\""};
+
 static const struct option_row rows[] = {
     {ROW_SEEDS, .least = 2, .most = MOST_SEEDS, .usual = "1-32", .help = "independent runs, which give the interval"},
     ROWS_MANY_RUNS,
@@ -434,7 +436,8 @@ static const struct option_row rows[] = {
      .most = 1000000,
      .help = "copy runs when the longest queue at a node grows by N, not when faults coincide"},
     {.name = "--plain", .help = "never copy runs; shows what normal runs give, and how long they take"},
-    {ROW_OUT_FILE(PATH_RESULT), .help = "also write nines and costs to a file that spacelike view can draw"},
+    {ROW_RESULT("--out", result_nines), .help = "also write nines and costs to a file that spacelike view can draw"},
+    {ROW_REPLACE},
     {0},
 };
 

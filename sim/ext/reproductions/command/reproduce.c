@@ -397,7 +397,9 @@ static const struct option_row rows[] = {
      .excludes = "--check",
      .help = "check with a few seeds each whether figures still agree; writes nothing"},
     {.name = "--check", .help = "compare with the existing files instead of writing them"},
-    {.name = "--plots", .allows = "--results --jobs", .help = "run nothing, and redraw figures.svg from figures.csv"},
+    {.name = "--plots",
+     .allows = "--results --jobs --replace",
+     .help = "run nothing, and redraw figures.svg from figures.csv"},
     {ROW_JSON_FOR("print the figures as JSON")},
     {.name = "--results",
      .type = OPTION_TEXT,
@@ -405,6 +407,7 @@ static const struct option_row rows[] = {
      .path = PATH_DATABASE,
      .otherwise = "results/ of the source tree, or a copy of the installed ones in the current folder",
      .help = "use another folder of reproductions"},
+    {ROW_REPLACE},
     {ROW_JOBS},
     {0},
 };

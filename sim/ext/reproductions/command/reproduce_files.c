@@ -1,6 +1,7 @@
 #include "sim/ext/reproductions/command/reproduce_files.h"
 
 #include "sim/base/memory.h"
+#include "sim/command/base/outputs.h"
 #include "sim/ext/reproductions/command/reproduce_plot.h"
 #include "sim/format/file.h"
 #include "sim/format/json.h"
@@ -43,7 +44,7 @@ static enum exit_status keep_plot(const struct reproduce_work *work, const struc
     bool is_good = reproduce_read_figures(reproduction, figures->bytes != NULL ? figures->bytes : "", measured, &error);
     if (is_good) {
         reproduce_plot(reproduction, measured, &plot.content);
-        is_good = output_write(reproduction->folder, &plot, 1, &error);
+        is_good = outputs_write_results(reproduction->folder, &plot, 1, &error);
     }
     if (!is_good) {
         reproduce_complain(work->arguments, &error);
@@ -81,7 +82,7 @@ enum exit_status reproduce_keep_files(const struct reproduce_work *work) {
         status =
             exit_worse(status, reproduce_compare_file(work->reproduction->folder, files[i].name, &files[i].content));
     }
-    if (!work->arguments->check && !output_write(work->reproduction->folder, files, count, &error)) {
+    if (!work->arguments->check && !outputs_write_results(work->reproduction->folder, files, count, &error)) {
         reproduce_complain(work->arguments, &error);
         status = EXIT_INPUT;
     }

@@ -115,8 +115,11 @@ static enum exit_status run_page(const struct invocation *line) {
     return status;
 }
 
+static const struct result_kind result_laboratory = {"a page", "^<!doctypehtml>.*<title>Spacelike</title>"};
+
 static const struct option_row rows[] = {
-    {ROW_OUT_FILE(PATH_RESULT), .usual = "lab.html", .help = "where to write it"},
+    {ROW_RESULT("--out", result_laboratory), .usual = "lab.html", .help = "where to write it"},
+    {ROW_REPLACE},
     {0},
 };
 

@@ -244,8 +244,13 @@ export function wasi(host) {
         path_create_directory: (_folder, at, length) => fs.mkdirSync(path(at, length)),
         path_remove_directory: (_folder, at, length) => fs.rmdirSync(path(at, length)),
         path_unlink_file: (_folder, at, length) => fs.unlinkSync(path(at, length)),
-        path_rename: (_folder, from, fromLength, _toFolder, to, toLength) =>
-            fs.renameSync(path(from, fromLength), path(to, toLength)),
+        path_rename(_folder, from, fromLength, _toFolder, to, toLength) { // WASI has no modes, so it is kept here
+            const old = fs.statSync(path(to, toLength), { throwIfNoEntry: false });
+            if (old?.isFile()) {
+                fs.chmodSync(path(from, fromLength), old.mode & 0o777);
+            }
+            fs.renameSync(path(from, fromLength), path(to, toLength));
+        },
     };
     return Object.fromEntries(Object.entries(calls).map(([name, call]) => [name, answering(call)]));
 }
