@@ -44,14 +44,6 @@ void figure_show(const struct figure *figure, double value, const struct estimat
 
 /* ---- For programs ---- */
 
-static void add_csv_text(struct text *out, const char *field) {
-    text_add(out, "\"");
-    for (; *field != '\0'; field++) {
-        text_add(out, *field == '"' ? "\"\"" : "%c", *field);
-    }
-    text_add(out, "\"");
-}
-
 static void add_csv_number(struct text *out, double value) {
     text_add(out, ",");
     if (isfinite(value)) {
@@ -64,7 +56,7 @@ void reproduction_figures_csv(const struct reproduction *reproduction, const str
     text_add(out, "figure,experiment,point,given,ours,low,high,runs,finding\n");
     for (uint32_t i = 0; i < reproduction->figure_count; i++) {
         const struct figure *figure = &reproduction->figures[i];
-        add_csv_text(out, figure->name);
+        text_add_csv(out, figure->name);
         text_add(out, ",%s,%" PRIu64, reproduction->experiments[figure->experiment].name, figure->point);
         add_csv_number(out, figure->has_given ? figure->given : NAN);
         add_csv_number(out, measured[i].ours.value);
@@ -88,7 +80,7 @@ static bool add_sample(void *context, bool is_header, int columns, const struct 
         for (uint32_t a = 0; a < grid->axis_count; a++) {
             text_add(&point, "%s%s", a == 0 ? "" : " ", grid_value(grid, strtoull(cells[0].text, NULL, 10), a));
         }
-        add_csv_text(samples->out, point.bytes != NULL ? point.bytes : "");
+        text_add_csv(samples->out, point.bytes != NULL ? point.bytes : "");
         text_add(samples->out, ",%s,%s,", cells[1].text, cells[2].text);
         text_add(samples->out, "%s\n", cells[3].text != NULL ? cells[3].text : "");
         text_free(&point);
