@@ -645,6 +645,9 @@ seeds = files('data/scenario/everything.json', 'data/scenario/over.json', 'data/
 test('fuzz-scenario', fuzz_scenario, args: seeds, protocol: 'tap', suite: 'quick')
 test('fuzz-scenario-long', fuzz_scenario, args: seeds, protocol: 'tap', suite: 'full',
   env: {'FUZZ_ROUNDS': '100000'})
+fuzz_text = executable('fuzz_text', ['fuzz/fuzz_text.c', 'fuzz/mutate.c'], dependencies: formats)
+test('fuzz-text', fuzz_text, protocol: 'tap', suite: 'quick')
+test('fuzz-text-long', fuzz_text, protocol: 'tap', suite: 'full', env: {'FUZZ_ROUNDS': '1000000'})
 fuzz_round_trips = executable('fuzz_round_trips', ['fuzz/fuzz_round_trips.c', 'fuzz/mutate.c'], dependencies: fake_model)
 test('fuzz-round_trips', fuzz_round_trips, protocol: 'tap', suite: 'quick')
 test('fuzz-round_trips-long', fuzz_round_trips, protocol: 'tap', suite: 'full', env: {'FUZZ_ROUNDS': '100000'})

@@ -36,7 +36,8 @@ static const char *const words[] = {"{",        "}",
                                     "-0.0",     "1e-300",
                                     "2",        "\"all\"",
                                     "\"1-4\"",  "99999999999999999999",
-                                    "\"10ms\"", NULL};
+                                    "\"10ms\"", "\r",
+                                    ";",        NULL};
 
 static struct model_list models;
 
@@ -117,11 +118,19 @@ static bool read_reproduction(struct text *error) {
     return reproduction != NULL;
 }
 
-static bool read_arrivals(struct text *error) {
+static bool read_scenario(const char *path, struct text *error) {
     struct scenario_options reading = {.models = &models};
-    struct scenario *scenario = scenario_read("traced.json", &reading, error);
+    struct scenario *scenario = scenario_read(path, &reading, error);
     scenario_free(scenario);
     return scenario != NULL;
+}
+
+static bool read_arrivals(struct text *error) {
+    return read_scenario("traced.json", error);
+}
+
+static bool read_edges(struct text *error) {
+    return read_scenario("followed.json", error);
 }
 
 /* The decisions are compared with a run, so any text is acceptable: it counts as a record that differs. */
@@ -150,6 +159,7 @@ static const struct {
              {"raft/timeline.csv", read_run_with_timeline, 25},
              {"reproduction/reproduction.json", read_reproduction, 100},
              {"arrivals.csv", read_arrivals, 100},
+             {"edges.csv", read_edges, 100},
              {"failing.decisions", read_decisions, 5}};
 
 enum { KIND_COUNT = sizeof kinds / sizeof kinds[0] };

@@ -185,7 +185,11 @@ static bool is_id_text(const char *id, struct problems *problems) {
     for (char *nul = plain; (nul = strstr(nul, "\\u0000")) != NULL;) {
         nul[strlen("\\u000")] = '1';
     }
-    return strspn(id, "\"-0123456789") > 0 && json_check(plain, strlen(plain), 0, problems);
+    struct json_places places = {.arena = problems->arena, .is_stored = true};
+    cJSON *value = json_parse(plain, strlen(plain), 0, &places, problems);
+    const bool is_id = cJSON_IsString(value) || cJSON_IsNumber(value);
+    cJSON_Delete(value);
+    return is_id;
 }
 
 /* The id of a line that is refused, as it was written; NULL: none. With it, the client need not wait for its timeout.
