@@ -49,3 +49,15 @@ char *shell_next_word(const char **line, enum shell_dialect dialect) {
     *line = at;
     return word.bytes;
 }
+
+size_t shell_pass_byte(const char *at, char *quote) {
+    if (*at == '\\' && *quote != '\'' && at[1] != '\0') {
+        return 2;
+    }
+    if (*quote == '\0' && (*at == '"' || *at == '\'')) {
+        *quote = *at;
+    } else if (*at == *quote) {
+        *quote = '\0';
+    }
+    return 1;
+}

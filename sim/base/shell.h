@@ -19,4 +19,8 @@ enum shell_dialect {
  * single quotes. Returns NULL at the end of the line, or at an unclosed quote; `*line` is then what was not read. */
 char *shell_next_word(const char **line, enum shell_dialect dialect);
 
+/* For walking through a line: returns the length of the byte at `at`, with what it escapes, and keeps `*quote` as the
+ * quotation mark that is open, or NUL. */
+size_t shell_pass_byte(const char *at, char *quote);
+
 #endif

@@ -222,6 +222,8 @@ endforeach
 test('fuzz-measured', fuzz_measured, args: measurements, protocol: 'tap', suite: 'quick', priority: 5)
 test('fuzz-measured-long', fuzz_measured, args: measurements, protocol: 'tap', suite: 'full',
   env: {'FUZZ_ROUNDS': '20000'})
+filled_list = executable('filled_list', 'programs/filled_list.c', dependencies: [simulator, models])
+test('ext-programs-compose_meaning', find_program('programs/compose_meaning'), args: [spacelike, filled_list], protocol: 'tap', suite: 'quick')
 fuzz_manifests = executable('fuzz_manifests', ['fuzz/fuzz_manifests.c', '../fuzz/mutate.c'], dependencies: [simulator, models])
 manifests = files('../../docs/samples/compose.yaml', '../data/manifests/kubectl.json', '../../docs/samples/shop.yaml',
   '../data/application/compose.yaml', '../data/application/Dockerfile')
@@ -326,7 +328,8 @@ scripts += [
   'ext/teaching/practice',
   'ext/teaching/course',
   'ext/programs/compose',
-  'ext/programs/compose_meaning',
+  'ext/programs/secrets',
+  'ext/fuzz/fuzz_mcp',
   'ext/exports/operators',
   'ext/learn/learning',
   'ext/learn/manifests',

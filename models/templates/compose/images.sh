@@ -20,6 +20,20 @@ file_of() {
     echo "$1.tar" | tr /: +=
 }
 
+# use_variables FILE...: exports the lines NAME=value of files such as .env, unless NAME is set. No value is read as code.
+use_variables() {
+    for path; do
+        [ -f "$path" ] || continue
+        lines=$(tr -d '\r' <"$path" | sed -nE -e 's/^ *(export +)?([A-Za-z_][A-Za-z0-9_]*) *= */\2=/; T' \
+            -e "s/^([^=]*=)(\"([^\"]*)\"|'([^']*)').*/\\1\\3\\4/p; t" -e 's/ +(#.*)?$//; s/ #.*//; p' | tac)
+        while IFS= read -r line; do
+            [ -z "$line" ] || printenv "${line%%=*}" >/dev/null || export "${line?}"
+        done <<END
+$lines
+END
+    done
+}
+
 # pull NAME [always | never]: without these, only if it is not here yet
 pull() {
     file=$pulled/$(file_of "$1")

@@ -16,10 +16,12 @@ ext_learn += files(
   'compose/container.c',
   'compose/dockerfile.c',
   'compose/dockerfile_lines.c',
+  'compose/entry_variables.c',
   'compose/files.c',
   'compose/images.c',
   'compose/launch.c',
   'compose/mounts.c',
+  'compose/references.c',
   'compose/service_files.c',
   'compose/service_keys.c',
 )

@@ -8,6 +8,7 @@
 #include "models/registry.h"
 #include "sim/ext/learn/manifests/deploy.h"
 #include "sim/ext/programs/compose/application.h"
+#include "sim/ext/programs/compose/entry_variables.h"
 #include "sim/format/json.h"
 #include "sim/scenario/scenario.h"
 #include "sim/scenario/source.h"
@@ -71,6 +72,14 @@ static void check_application(const uint8_t *data, size_t size, const char *proj
         if (programs == NULL || cJSON_GetArraySize(programs) != (int)application.systems) {
             fail("the list of programs is not valid", &application.programs);
         }
+        for (cJSON *entry = programs->child; entry != NULL; entry = entry->next) {
+            struct text warnings = {0}, error = {0};
+            if (!entry_fill_variables(entry, "programs.json", &source.places, &warnings, &error) && error.length == 0) {
+                fail("its variables are refused without a message", &application.programs);
+            }
+            text_free(&warnings);
+            text_free(&error);
+        }
         cJSON_Delete(programs);
         source_free(&source);
     } else if (messages.length == 0 || strstr(messages.bytes, "expected") == NULL) {
@@ -122,11 +131,46 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
 
 enum { ROUNDS = 200 };
 
-static const char *const words[] = {
-    "{",       "}",      "[",   "]",    ", ",   ": ",           "- ",      "\n",         "\n  ",
-    "\n---\n", "\"",     "&a ", "*a",   "<<: ", "*labels",      "!reset ", "!override ", "${",
-    "${A:-",   "${A:?}", "$$",  "null", "0",    "-1",           "1e308",   "nan",        "10000",
-    "1ns",     "1h",     "all", "web",  "db",   "extends: web", "\xff",    "\\0",        NULL};
+static const char *const words[] = {"{",
+                                    "}",
+                                    "[",
+                                    "]",
+                                    ", ",
+                                    ": ",
+                                    "- ",
+                                    "\n",
+                                    "\n  ",
+                                    "\n---\n",
+                                    "\"",
+                                    "&a ",
+                                    "*a",
+                                    "<<: ",
+                                    "*labels",
+                                    "!reset ",
+                                    "!override ",
+                                    "${",
+                                    "${A:-",
+                                    "${A:?}",
+                                    "$$",
+                                    "$PATH",
+                                    "\xfd"
+                                    "0\xfe",
+                                    "'",
+                                    "null",
+                                    "0",
+                                    "-1",
+                                    "1e308",
+                                    "nan",
+                                    "10000",
+                                    "1ns",
+                                    "1h",
+                                    "all",
+                                    "web",
+                                    "db",
+                                    "extends: web",
+                                    "\xff",
+                                    "\\0",
+                                    NULL};
 
 int main(int count, char **paths) {
     static char seed[MUTATE_MOST_BYTES], bytes[MUTATE_MOST_BYTES];

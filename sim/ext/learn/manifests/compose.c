@@ -253,7 +253,8 @@ static struct definition enter_included(struct reading_state *state, const struc
     if (reading_has(&files)) {
         environment_read_files(state, options, state->folder, "that project");
     } else {
-        env_file_read(state, compose_path(state, project.folder, ".env"), false);
+        env_file_read(state,
+                      (struct variable_file){.path = compose_path(state, project.folder, ".env"), .is_optional = true});
     }
     return project;
 }
@@ -343,7 +344,8 @@ void compose_read(struct reading_state *state, const struct yaml_value *document
     }
     if (state->scope == NULL) {
         state->scope = arena_alloc(&state->manifests->arena, sizeof *state->scope);
-        env_file_read(state, compose_path(state, state->folder, ".env"), false);
+        env_file_read(state,
+                      (struct variable_file){.path = compose_path(state, state->folder, ".env"), .is_optional = true});
     }
     state->interpolates = true;
     if (state->runs_services) {

@@ -106,22 +106,28 @@ static void read_variable(struct env_reading *reading, const char *path, bool is
     }
 }
 
-bool env_file_read(struct reading_state *state, const char *path, bool is_raw) {
+bool env_file_read(struct reading_state *state, struct variable_file file) {
+    struct variable_files *files = &state->scope->files;
     const char *problem = NULL;
     size_t length = 0;
-    char *text = file_read(path, MOST_FILE_BYTES, &length, &problem);
+    files->items = arena_array_reserve(&state->manifests->arena, files->items, files->count, &files->capacity,
+                                       sizeof *files->items);
+    files->items[files->count++] = file;
+    char *text = file_read(file.path, MOST_FILE_BYTES, &length, &problem);
     if (text == NULL) {
         return false;
     }
+    state->reads_variable_file = true;
     for (struct env_reading reading = {state, text, 1}; *reading.at != '\0' && !state->has_failed;) {
         if (strchr(" \t\r\n", *reading.at) != NULL) {
             reading.line += *reading.at++ == '\n';
         } else if (*reading.at == '#') {
             reading.at += strcspn(reading.at, "\n");
         } else {
-            read_variable(&reading, path, is_raw);
+            read_variable(&reading, file.path, file.is_raw);
         }
     }
+    state->reads_variable_file = false;
     state->steps += length;
     free(text);
     return true;

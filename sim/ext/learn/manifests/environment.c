@@ -52,20 +52,27 @@ void environment_read_list(struct reading_state *state, const struct keyed *at, 
     if (reading_is_replaced(at)) {
         to->count = unset->count = 0;
     }
+    state->keeps_references = state->runs_services;
     for (uint32_t i = 0; i < count && reading_spend(state, at, to->count + unset->count); i++) {
         const struct keyed member = reading_member(at, i);
         const char *text = member.value->text, *name = at->value->members[i].key;
         text = is_mapping && member.value->is_plain ? as_printed(state, text) : text;
         text = variables_replace(state, &member, text, state->runs_services);
         if (text == NULL) {
-            return;
+            break;
         }
         if (!is_mapping) {
             const size_t length = strcspn(text, "=");
             name = arena_format(&state->manifests->arena, "%.*s", (int)length, text);
-            text = text[length] == '=' ? text + length + 1 : variables_get(state, name);
+            name = variables_resolve(state, name);
+            if (strchr(name, '=') != NULL) {
+                reading_note(state, "%s is left out, because one variable has both its name and its value.",
+                             member.path);
+                continue;
+            }
+            text = text[length] == '=' ? text + length + 1 : variables_pass(state, name);
         } else if (!reading_has(&member)) {
-            text = reading_is_replaced(&member) ? NULL : variables_get(state, name);
+            text = reading_is_replaced(&member) ? NULL : variables_pass(state, name);
         }
         if (text == NULL && reading_is_replaced(&member) && state->runs_services) {
             reading_note(state, "%s is removed; Compose keeps it if the earlier file has a list there.", member.path);
@@ -75,6 +82,7 @@ void environment_read_list(struct reading_state *state, const struct keyed *at, 
             reading_put(state, &member, text != NULL ? to : unset, name, text);
         }
     }
+    state->keeps_references = false;
 }
 
 /* A path, or a list of paths or of mappings with a "path". */
@@ -84,7 +92,7 @@ void environment_read_files(struct reading_state *state, const struct keyed *ite
     const bool is_list = reading_has(&at) && at.value->shape == SHAPE_LIST;
     const uint32_t count = is_list ? reading_count(state, &at, SHAPE_LIST) : reading_has(&at);
     if (reading_is_replaced(&at)) {
-        state->scope->variables.count = 0;
+        state->scope->variables.count = state->scope->files.count = 0;
     }
     for (uint32_t i = 0; i < count && reading_spend(state, &at, 10000); i++) {
         const struct keyed entry = is_list ? reading_member(&at, i) : at;
@@ -92,9 +100,10 @@ void environment_read_files(struct reading_state *state, const struct keyed *ite
         const struct keyed path = is_long ? reading_get(state, &entry, "path") : entry;
         const char *name = reading_text(state, &path),
                    *required = is_long ? reading_text_at(state, &entry, "required") : NULL;
-        const bool is_raw = is_long && reading_text_at(state, &entry, "format") != NULL;
-        if (name != NULL && !env_file_read(state, compose_path(state, folder, name), is_raw) &&
-            (required == NULL || strcmp(required, "false") != 0)) {
+        const struct variable_file file = {.path = name != NULL ? compose_path(state, folder, name) : NULL,
+                                           .is_raw = is_long && reading_text_at(state, &entry, "format") != NULL,
+                                           .is_optional = required != NULL && strcmp(required, "false") == 0};
+        if (name != NULL && !env_file_read(state, file) && !file.is_optional) {
             reading_note(state, "The file of %s cannot be read, so %s of %s may be missing.", path.path,
                          state->runs_services ? "variables" : "calls", user);
         }
@@ -116,12 +125,20 @@ void environment_read(struct reading_state *state, struct deployed *service) {
         environment_read_files(state, service->definitions[i].item, service->definitions[i].folder, service->name);
     }
     state->scope = project;
-    service->environment = files.variables;
+    for (uint32_t i = 0; i < unset.count && reading_spend(state, place, files.variables.count); i++) {
+        remove_name(&files.variables, unset.items[i].name);
+    }
+    service->environment = service->from_files = (struct named_texts){0};
+    service->env_files = files.files;
     service->unset = unset;
+    for (uint32_t i = 0; i < files.variables.count && reading_spend(state, place, given.variables.count); i++) {
+        const struct named_text *it = &files.variables.items[i];
+        reading_put(state, place, &service->environment, it->name, it->text);
+        if (reading_find(&given.variables, it->name) == NULL) {
+            reading_put(state, place, &service->from_files, it->name, it->text);
+        }
+    }
     for (uint32_t i = 0; i < given.variables.count; i++) {
         reading_put(state, place, &service->environment, given.variables.items[i].name, given.variables.items[i].text);
-    }
-    for (uint32_t i = 0; i < unset.count && reading_spend(state, place, service->environment.count); i++) {
-        remove_name(&service->environment, unset.items[i].name);
     }
 }

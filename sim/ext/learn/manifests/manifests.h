@@ -32,10 +32,21 @@ struct named_texts {
     uint32_t count, capacity;
 };
 
+struct variable_file {
+    const char *path;
+    bool is_raw, is_optional;
+};
+
+struct variable_files {
+    struct variable_file *items;
+    uint32_t count, capacity;
+};
+
 /* Variables, such as those of one project's .env. Those of outer scopes take precedence. */
 struct variable_scope {
     const struct variable_scope *outer; /* NULL: none */
     struct named_texts variables;
+    struct variable_files files; /* that they come from, also missing ones; later ones override */
 };
 
 /* A mapping that describes a Compose service or is a whole document, and how to read it. */
@@ -63,6 +74,8 @@ struct deployed {
     struct named_texts labels, selector; /* all labels of its pods; the labels that select them */
     struct named_texts aliases;          /* its other names; a text is the key that gave it, or "" */
     struct named_texts environment;
+    struct named_texts from_files; /* the part of it that only its `env_files` have */
+    struct variable_files env_files;
     struct named_texts unset;     /* variables that Compose names without a value; the texts are unused */
     struct named_texts arguments; /* of its command; the texts are unused */
     struct named_texts needs;     /* names of the services that it needs; the texts are unused */

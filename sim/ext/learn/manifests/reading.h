@@ -22,6 +22,18 @@ struct related_object {
     const char *name; /* NULL: it has none */
 };
 
+/* A use of a variable that stays a reference, because its value may be secret. In a text, it is a mark, its index in
+ * decimal, and REFERENCE_END. UTF-8 has none of these three bytes, and no shell treats them specially. */
+struct reference {
+    const char *written; /* "${TOKEN:-none}" */
+    const char *value;   /* what it means here and now */
+    const char *name;    /* of a variable that is passed on by its name alone; else NULL */
+};
+
+#define REFERENCE_MARK '\xfd'
+#define REFERENCE_BARE_MARK '\xfc' /* outside the quotes of a command, where blanks in its value separate words */
+#define REFERENCE_END '\xfe'
+
 struct reading_state {
     struct manifests *manifests;
     struct text *error;
@@ -31,6 +43,11 @@ struct reading_state {
     bool interpolates; /* ${NAME} in values is replaced */
     /* The files are one Compose project, as after -f, and the value of each variable matters. */
     bool runs_services;
+    bool keeps_references; /* texts get references in place of values */
+    bool reads_variable_file;
+    struct reference *references;
+    uint32_t reference_count, reference_capacity;
+    bool uses_project_name;       /* a reference or a file of variables has needed COMPOSE_PROJECT_NAME */
     const char *folder_name;      /* of that project, which is its usual name */
     struct variable_scope *scope; /* of what is being read; NULL before the first Compose file */
     const char *folder;           /* likewise, as in a definition */
@@ -97,6 +114,17 @@ const char *variables_get(struct reading_state *state, const char *name);
  * value are noted, or are a problem if the text requires them. */
 const char *variables_replace(struct reading_state *state, const struct keyed *at, const char *text, bool is_needed);
 
+/* Like variables_get, for a variable that is passed on by its name alone. */
+const char *variables_pass(struct reading_state *state, const char *name);
+/* Replaces only the variable at `*text`, or "$$", and moves `*text` behind it. NULL if there was a problem. */
+const char *variables_replace_next(struct reading_state *state, const struct keyed *at, const char **text);
+
+/* The reference at `*text`, which then moves behind it; NULL: there is none. */
+const struct reference *variables_take_reference(const struct reading_state *state, const char **text);
+bool variables_has_reference(const struct reading_state *state, const char *text);
+/* The text with the values of its references. Use it for decisions, and never write it anywhere. */
+const char *variables_resolve(struct reading_state *state, const char *text);
+
 struct docker_word {
     const struct variable_scope *scope;
     char escape;
@@ -109,7 +137,7 @@ const char *variables_replace_in_dockerfile(struct reading_state *state, const s
 
 /* ---- env_file.c, environment.c ---- */
 
-bool env_file_read(struct reading_state *state, const char *path, bool is_raw); /* into the scope; false: it cannot */
+bool env_file_read(struct reading_state *state, struct variable_file file); /* into the scope; false: it cannot */
 /* Reads the files under an item's "env_file" into the scope. Notes call the item `user`. */
 void environment_read_files(struct reading_state *state, const struct keyed *item, const char *folder,
                             const char *user);

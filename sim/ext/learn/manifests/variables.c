@@ -18,6 +18,8 @@ struct replacing {
     const struct keyed *place;
     const char *at;
     bool is_needed;
+    bool is_for_structure;    /* no run will read this text again */
+    bool is_single;           /* it stops after one variable */
     struct docker_word *word; /* NULL: the text is Compose's */
     struct text out;
 };
@@ -37,8 +39,72 @@ const char *variables_get(struct reading_state *state, const char *name) {
 }
 
 static const char *value_of(const struct replacing *replacing, const char *name) {
+    if (!replacing->is_for_structure && strcmp(name, "COMPOSE_PROJECT_NAME") == 0) {
+        replacing->state->uses_project_name = true;
+    }
     return replacing->word != NULL ? find_in_scope(replacing->state, replacing->word->scope, name)
                                    : variables_get(replacing->state, name);
+}
+
+/* ---- References ---- */
+
+static const char *add_reference(struct reading_state *state, struct reference reference) {
+    struct arena *arena = &state->manifests->arena;
+    state->references = arena_array_reserve(arena, state->references, state->reference_count,
+                                            &state->reference_capacity, sizeof *state->references);
+    state->references[state->reference_count] = reference;
+    return arena_format(arena, "%c%u%c", REFERENCE_MARK, state->reference_count++, REFERENCE_END);
+}
+
+const char *variables_pass(struct reading_state *state, const char *name) {
+    const char *value = variables_get(state, name);
+    if (value == NULL || !state->keeps_references) {
+        return value;
+    }
+    state->uses_project_name = state->uses_project_name || strcmp(name, "COMPOSE_PROJECT_NAME") == 0;
+    return add_reference(state, (struct reference){arena_format(&state->manifests->arena, "${%s}", name), value, name});
+}
+
+const struct reference *variables_take_reference(const struct reading_state *state, const char **text) {
+    char *end;
+    if (**text != REFERENCE_MARK && **text != REFERENCE_BARE_MARK) {
+        return NULL;
+    }
+    const unsigned long index = strtoul(*text + 1, &end, 10);
+    if (*end != REFERENCE_END || index >= state->reference_count) {
+        return NULL;
+    }
+    *text = end + 1;
+    return &state->references[index];
+}
+
+bool variables_has_reference(const struct reading_state *state, const char *text) {
+    while (text != NULL && *text != '\0') {
+        if (variables_take_reference(state, &text) != NULL) {
+            return true;
+        }
+        text++;
+    }
+    return false;
+}
+
+const char *variables_resolve(struct reading_state *state, const char *text) {
+    struct text out = {0};
+    if (!variables_has_reference(state, text)) {
+        return text;
+    }
+    while (*text != '\0' && out.length <= MOST_VALUE_BYTES) {
+        const struct reference *reference = variables_take_reference(state, &text);
+        if (reference != NULL) {
+            text_add(&out, "%s", reference->value);
+        } else {
+            text_add_bytes(&out, text++, 1);
+        }
+    }
+    state->steps += out.length;
+    const char *resolved = arena_text(&state->manifests->arena, out.bytes);
+    text_free(&out);
+    return resolved;
 }
 
 /* ---- In a text ---- */
@@ -119,13 +185,28 @@ static bool read_quoting(struct replacing *replacing, char *quote, bool is_used)
     return true;
 }
 
+/* Puts a reference in place of the value that the variable at `written` has added, from `start` on. */
+static void keep_reference(struct replacing *replacing, const char *written, size_t start) {
+    struct arena *arena = &replacing->state->manifests->arena;
+    const int length = (int)(replacing->at - written);
+    const struct reference reference = {
+        .written = written[1] == '{' ? arena_format(arena, "%.*s", length, written)
+                                     : arena_format(arena, "${%.*s}", length - 1, written + 1),
+        .value = arena_text(arena, replacing->out.length > start ? replacing->out.bytes + start : "")};
+    const char *mark = add_reference(replacing->state, reference);
+    replacing->out.length = start;
+    reading_spend(replacing->state, replacing->place, 100);
+    add_bytes(replacing, mark, strlen(mark));
+}
+
 /* Reads to the end of the text, or to the brace that ends a default. A part that is not used is only checked for
  * errors. */
 static void replace_part(struct replacing *replacing, uint32_t depth, bool is_used) {
     uint32_t open = 0; /* braces in a default */
     char quote = '\0';
-    while (*replacing->at != '\0' && !(depth > 0 && open == 0 && *replacing->at == '}') &&
-           !replacing->state->has_failed) {
+    const char *first = replacing->at;
+    while (*replacing->at != '\0' && !(depth == 0 && replacing->is_single && replacing->at > first) &&
+           !(depth > 0 && open == 0 && *replacing->at == '}') && !replacing->state->has_failed) {
         if (replacing->word != NULL && read_quoting(replacing, &quote, is_used)) {
             continue;
         }
@@ -140,12 +221,16 @@ static void replace_part(struct replacing *replacing, uint32_t depth, bool is_us
             continue;
         }
         char name[200];
+        const size_t start = replacing->out.length;
         snprintf(name, sizeof name, "%.*s", (int)(length < sizeof name ? length : sizeof name - 1), begin);
         replacing->at = begin + length;
         if (has_braces) {
             replace_braces(replacing, name, depth, is_used);
         } else if (is_used) {
             add_value(replacing, name, value_of(replacing, name));
+        }
+        if (depth == 0 && replacing->word == NULL && replacing->state->keeps_references) {
+            keep_reference(replacing, at, start);
         }
     }
 }
@@ -166,11 +251,24 @@ const char *variables_replace(struct reading_state *state, const struct keyed *a
     if (strchr(text, '$') == NULL) {
         return text;
     }
-    return replace_all(&(struct replacing){.state = state, .place = at, .at = text, .is_needed = is_needed});
+    return replace_all(
+        &(struct replacing){.state = state,
+                            .place = at,
+                            .at = text,
+                            .is_needed = is_needed,
+                            .is_for_structure = !state->keeps_references && !state->reads_variable_file});
+}
+
+const char *variables_replace_next(struct reading_state *state, const struct keyed *at, const char **text) {
+    struct replacing replacing = {.state = state, .place = at, .at = *text, .is_needed = true, .is_single = true};
+    const char *value = replace_all(&replacing);
+    *text = replacing.at;
+    return value;
 }
 
 const char *variables_replace_in_dockerfile(struct reading_state *state, const struct keyed *at, const char *text,
                                             struct docker_word *word) {
-    text = replace_all(&(struct replacing){.state = state, .place = at, .at = text, .word = word});
+    text = replace_all(
+        &(struct replacing){.state = state, .place = at, .at = text, .is_for_structure = true, .word = word});
     return text != NULL ? text : "";
 }

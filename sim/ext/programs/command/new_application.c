@@ -3,10 +3,8 @@
 #include "models/templates/templates.h"
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
-#include "sim/base/visible.h"
 #include "sim/ext/learn/manifests/manifests.h"
 #include "sim/ext/programs/compose/application.h"
-#include "sim/ext/programs/process/commands/tool.h"
 #include "sim/format/file.h"
 #include "sim/format/output.h"
 
@@ -154,9 +152,6 @@ static void print_steps(const struct application *application, const char *folde
     printf("Wrote scenario.json, programs.json and their scripts to %s, for %u service%s.\n%s", folder,
            application->systems, application->systems == 1 ? "" : "s",
            has_images ? "" : "They run no images, but this machine's own programs.\n");
-    if (application->has_variables) {
-        printf("programs.json has the values of all variables, so look for secrets before you commit it.\n");
-    }
     printf("\n");
     print_notes(application, has_images);
     if (application->tests == 0) {
@@ -178,49 +173,17 @@ static void print_steps(const struct application *application, const char *folde
 
 /* ---- Reading ---- */
 
-/* Leaves `resolved` empty if Compose is not installed, or refuses the files. Tests start whatever their profiles are.
- */
-static void ask_compose(const struct application_order *order, const char *project, struct text *resolved) {
-    const bool is_plugin = tool_run((const char *const[]){"docker", "compose", "version", NULL}, NULL, NULL);
-    const char *const first[] = {
-        "docker", is_plugin ? "compose" : "docker-compose", "--profile", "*", "--project-directory", project};
-    size_t count = sizeof first / sizeof first[0];
-    const char **words = memory_new(count + 2 * order->count + 2, sizeof *words);
-    struct text errors = {0};
-    memcpy(words, first, sizeof first);
-    for (size_t i = 0; i < order->count; i++) {
-        words[count++] = "-f";
-        words[count++] = order->paths[i];
-    }
-    words[count] = "config";
-    /* Compose 1 prints no name, and leaves out the services that have profiles. */
-    const bool has_answer = tool_run(words + !is_plugin, resolved, &errors);
-    if (!has_answer || resolved->length == 0 || strncmp(resolved->bytes, "name:", 5) != 0) {
-        text_free(resolved);
-    }
-    if (!has_answer && errors.length > 0) {
-        visible_make_plain(errors.bytes, errors.length);
-        fprintf(stderr, "warning: Compose refuses the files, so Spacelike reads them itself:\n%s\n", errors.bytes);
-    }
-    text_free(&errors);
-    free(words);
-}
-
 static bool translate(const char *command, const struct application_order *order, const struct compose_file *files) {
-    struct text usual = {0}, project = {0}, target = {0}, resolved = {0}, error = {0};
+    struct text usual = {0}, project = {0}, target = {0}, error = {0};
     struct application application = {0};
     const char *path = order->paths[0];
     text_add(&usual, "%.*s%s", folder_length(path), path, APPLICATION_FOLDER);
     const char *folder = order->folder != NULL ? order->folder : usual.bytes;
     add_real_path(&project, path, (size_t)folder_length(path));
     add_real_path(&target, folder, strlen(folder));
-    if (order->has_images) {
-        ask_compose(order, project.bytes, &resolved);
-    }
     const struct application_request request = {.files = files,
                                                 .file_count = order->count,
                                                 .has_images = order->has_images,
-                                                .resolved = resolved.bytes,
                                                 .project = project.bytes,
                                                 .folder = target.bytes,
                                                 .packages = order->packages};
@@ -238,7 +201,6 @@ static bool translate(const char *command, const struct application_order *order
     text_free(&usual);
     text_free(&project);
     text_free(&target);
-    text_free(&resolved);
     text_free(&error);
     return is_written;
 }

@@ -1,7 +1,9 @@
 #include "sim/ext/programs/command/programs_file.h"
 
+#include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/ext/programs/command/programs_entry.h"
+#include "sim/ext/programs/compose/entry_variables.h"
 #include "sim/ext/programs/process/commands/commands.h"
 #include "sim/format/file.h"
 #include "sim/scenario/source.h"
@@ -202,6 +204,7 @@ static bool take_member(struct entry *entry, const cJSON *member) {
     struct json_place place = json_place_of(&entry->source->places, member);
     problems_add(&entry->source->problems, place.file, place.key_line, place.key_column,
                  "%.60s: unknown key \"%.60s\"; expected \"command\", \"leader\", \"prepare\", \"ready\", \"env\", "
+                 "\"env_file\", \"variables\", "
                  "\"after\", \"restart\", \"aliases\", \"stop_signal\", \"mounts\", \"writable\", \"image\", "
                  "\"entrypoint\", \"user\", \"workdir\" or \"stdin_open\"",
                  entry->item->string, member->string);
@@ -237,6 +240,19 @@ static bool take_system(struct entry entry) {
 
 /* ---- The file ---- */
 
+static bool fill_variables(struct entry *entry, cJSON *item, const char *path, struct text *errors) {
+    struct text written = {0}, warnings = {0};
+    json_print(item, &written);
+    entry->settings.written_hash = hash_text(written.bytes);
+    const bool is_good = entry_fill_variables(item, path, &entry->source->places, &warnings, errors);
+    for (const char *line = warnings.bytes; line != NULL && *line != '\0'; line += strcspn(line, "\n") + 1) {
+        fprintf(stderr, "spacelike: warning: %s: %.*s\n", path, (int)strcspn(line, "\n"), line);
+    }
+    text_free(&written);
+    text_free(&warnings);
+    return is_good;
+}
+
 bool programs_file_read(const char *path, void (*taken)(const char *system), struct text *errors) {
     struct source source;
     const char *error;
@@ -252,9 +268,9 @@ bool programs_file_read(const char *path, void (*taken)(const char *system), str
     }
     bool is_good = tree != NULL && ((cJSON_IsObject(tree) && tree->child != NULL) ||
                                     fail(&source, tree, "", "an object with a command for each system"));
-    for (const cJSON *item = is_good ? tree->child : NULL; item != NULL && is_good; item = item->next) {
-        is_good = take_system(
-            (struct entry){.source = &source, .root = tree, .item = item, .folder = source_path(&source, path, ".")});
+    for (cJSON *item = is_good ? tree->child : NULL; item != NULL && is_good; item = item->next) {
+        struct entry entry = {.source = &source, .root = tree, .item = item, .folder = source_path(&source, path, ".")};
+        is_good = (!entry_has_variables(item) || fill_variables(&entry, item, path, errors)) && take_system(entry);
         if (is_good) {
             taken(item->string);
         }

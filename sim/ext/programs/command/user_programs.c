@@ -22,7 +22,7 @@ static bool names_file(const char *word) {
     return word[0] == '/' && stat(word, &status) == 0 && S_ISREG(status.st_mode);
 }
 
-static uint64_t hash_files(const char *const *command) {
+static uint64_t hash_files(const char *const *command, bool with_words) {
     uint64_t hash = 0;
     for (; *command != NULL; command++) {
         FILE *file = names_file(*command) ? fopen(*command, "rb") : NULL;
@@ -31,7 +31,7 @@ static uint64_t hash_files(const char *const *command) {
         while (file != NULL && (length = fread(block, 1, sizeof block, file)) > 0) {
             hash = hash_add(hash, hash_bytes(block, length));
         }
-        hash = hash_add(hash, hash_text(*command));
+        hash = with_words ? hash_add(hash, hash_text(*command)) : hash;
         if (file != NULL) {
             fclose(file);
         }
@@ -62,7 +62,7 @@ static uint64_t hash_settings(uint64_t hash, const struct command_settings *sett
                                   settings->aliases};
     const char *texts[] = {settings->leader, settings->ready_log};
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
-        hash = lists[i] != NULL ? hash_add(hash + i, hash_files(lists[i])) : hash;
+        hash = lists[i] != NULL ? hash_add(hash + i, hash_files(lists[i], true)) : hash;
     }
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
         hash = texts[i] != NULL ? hash_add(hash + i, hash_text(texts[i])) : hash;
@@ -72,11 +72,26 @@ static uint64_t hash_settings(uint64_t hash, const struct command_settings *sett
     return rest != 0 ? hash_add(hash, rest) : hash;
 }
 
+/* Baselines and reports have the hash, so it must not depend on the value of a variable: a password could be guessed.
+ */
+static uint64_t hash_program(const struct command_line *line) {
+    const struct command_settings *settings = &line->settings;
+    if (settings->written_hash == 0) {
+        return hash_settings(hash_files(line->words, true), settings);
+    }
+    const char *const *lists[] = {line->words, settings->prepare, settings->ready_command};
+    uint64_t hash = settings->written_hash;
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
+        hash = lists[i] != NULL ? hash_add(hash, hash_files(lists[i], false)) : hash;
+    }
+    const struct image *image = settings->layout != NULL ? settings->layout->image : NULL;
+    return image != NULL ? hash_add(hash, hash_text(image->digest)) : hash;
+}
+
 static void note_program(const char *system) {
     const struct command_line *line = commands_of(system);
     struct text description = {0};
-    text_add(&description, ", program %s%s%016" PRIx64, system, system[0] != '\0' ? " " : "",
-             hash_settings(hash_files(line->words), &line->settings));
+    text_add(&description, ", program %s%s%016" PRIx64, system, system[0] != '\0' ? " " : "", hash_program(line));
     build_add_input(description.bytes);
     text_free(&description);
     note_inputs(line->given);

@@ -1,9 +1,7 @@
 #include "sim/ext/programs/compose/application.h"
 
-#include "sim/base/memory.h"
 #include "sim/ext/programs/compose/container.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -77,6 +75,7 @@ static void share_builds(struct translation *translation) {
                 container->dockerfile = other->dockerfile;
                 container->stage = other->stage;
                 container->build_arguments = other->build_arguments;
+                container->unset_arguments = other->unset_arguments;
                 container->dockerfile_text = other->dockerfile_text;
             }
         }
@@ -177,7 +176,8 @@ static void add_aliases(struct translation *translation, struct container *conta
         add_alias(translation, container, container->service->aliases.items[i].name);
     }
     for (uint32_t i = 0; i < container->links.count; i++) {
-        const char *link = container->links.items[i], *end = link + strcspn(link, ":");
+        const char *link = variables_resolve(translation->state, container->links.items[i]),
+                   *end = link + strcspn(link, ":");
         struct container *other =
             find_container(translation, arena_format(translation->arena, "%.*s", (int)(end - link), link));
         if (other != NULL && *end == ':') {
@@ -290,35 +290,20 @@ static void translate(struct translation *translation, const struct manifests *m
     }
 }
 
-static struct manifests *read_files(const struct application_request *request, const struct compose_file *files,
-                                    size_t count, struct text *error) {
-    struct manifests *manifests = manifests_new(NULL);
-    const char *project = path_join(&(struct translation){.arena = &manifests->arena}, request->project, ".");
-    manifests->state->runs_services = true;
-    manifests->state->folder_name = strrchr(project, '/') + 1;
-    for (size_t i = 0; i < count && manifests_read(manifests, files[i].path, files[i].text, files[i].length, error);
-         i++) {
-    }
-    return manifests;
-}
-
-/* Compose's answer does not say which files it has left out, or which variables were missing. So ours are read too. */
 static struct manifests *read_project(const struct application_request *request, struct text *notes,
                                       struct text *error) {
-    struct manifests *manifests = read_files(request, request->files, request->file_count, error);
+    struct manifests *manifests = manifests_new(NULL);
+    const char *project = path_join(&(struct translation){.arena = &manifests->arena}, request->project, ".");
+    const struct compose_file *files = request->files;
+    manifests->state->runs_services = true;
+    manifests->state->folder_name = strrchr(project, '/') + 1;
+    for (size_t i = 0;
+         i < request->file_count && manifests_read(manifests, files[i].path, files[i].text, files[i].length, error);
+         i++) {
+    }
     if (manifests->state->scope != NULL) {
         note_other_files(manifests->state, notes);
     }
-    if (request->resolved == NULL) {
-        return manifests;
-    }
-    char *path = memory_format("%s (after docker compose config)", request->files[0].path);
-    text_add(notes, "%s", manifests->notes.length > 0 ? manifests->notes.bytes : "");
-    text_free(error);
-    manifests_free(manifests);
-    manifests =
-        read_files(request, &(struct compose_file){path, request->resolved, strlen(request->resolved)}, 1, error);
-    free(path);
     return manifests;
 }
 

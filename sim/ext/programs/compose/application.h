@@ -15,7 +15,6 @@ struct application_request {
     const struct compose_file *files; /* later ones override earlier ones */
     size_t file_count;
     bool has_images;
-    const char *resolved; /* what "docker compose config" makes of them, which then counts; NULL: not known */
     const char *project;  /* the absolute path of the first one's folder */
     const char *folder;   /* the absolute path of the folder that gets the files */
     const char *packages; /* further Debian packages to install, separated by spaces */
@@ -28,7 +27,6 @@ struct application {
     struct text notes;                       /* what was not translated: a sentence on each line */
     struct text waits;                       /* "api for db, ...": where Compose would not wait for readiness */
     unsigned systems, tests;                 /* how many there are; `tests` counts those with a verdict on faults */
-    bool has_variables;                      /* `programs` has their values */
 };
 
 /* Returns false with "file:line:column: key: found ...; expected ..." in `error`. Free the result in either case. */

@@ -65,6 +65,21 @@ char *translation_keep(const struct translation *translation, struct text *text)
     return kept;
 }
 
+const char *container_first_word(struct translation *translation, const struct container *container) {
+    const char *word =
+        container->command.count > 0 ? variables_resolve(translation->state, container->command.items[0]) : "";
+    const bool is_split = container->command.count > 0 && container->command.items[0][0] == REFERENCE_BARE_MARK;
+    word = is_split ? arena_format(translation->arena, "%.*s", (int)strcspn(word, " "), word) : word;
+    return word[0] != '\0' ? word : "-";
+}
+
+bool container_passes_on(struct translation *translation, const struct named_text *variable) {
+    const char *rest = variable->text;
+    const struct reference *reference = variables_take_reference(translation->state, &rest);
+    return reference != NULL && *rest == '\0' && reference->name != NULL &&
+           strcmp(reference->name, variable->name) == 0;
+}
+
 bool container_waits_for(const struct container *container, const char *service, const char *condition) {
     const char *given = reading_find(&container->conditions, service);
     return given != NULL && strcmp(given, condition) == 0;
@@ -85,6 +100,7 @@ void container_mark(struct translation *translation, struct container *container
     va_start(arguments, format);
     vsnprintf(mark, sizeof mark, format, arguments);
     va_end(arguments);
+    snprintf(mark, sizeof mark, "%s", references_for_people(translation, mark));
     for (size_t bad = 0; !text_is_utf8(mark, strlen(mark), &bad);) {
         mark[bad] = '?';
     }

@@ -32,7 +32,8 @@ struct container {
     const char *reference, *user,
         *stop_signal;         /* as Compose gives them, or NULL; the first is the image's whole name */
     const char *library_list; /* the name of the one that its Dockerfile installs; NULL: none */
-    struct named_texts build_arguments, environment;
+    struct named_texts build_arguments, unset_arguments; /* the second have only a name, and no value here */
+    struct named_texts environment;                      /* without those that a run reads from an env_file */
     struct word_array entrypoint, command, health;
     const char *directory; /* the working directory in the container; NULL: not given */
     struct mount *mounts;
@@ -64,6 +65,7 @@ struct translation {
     struct arena *arena;
     const char *project, *folder; /* those of the request, without "." and ".." */
     struct word_array install;    /* lines of install.sh */
+    bool entry_has_variables;     /* the entry of programs.json that is being written */
     struct container *containers;
     uint32_t count;
 };
@@ -78,6 +80,9 @@ const char *word_array_split(struct translation *translation, struct word_array 
 struct word_array word_array_split_raw(struct translation *translation, const char *text); /* they keep their quotes */
 const char *word_array_join(const struct translation *translation, const struct word_array *list); /* with quotes */
 char *translation_keep(const struct translation *translation, struct text *text); /* moves it into the arena */
+/* That of its command, with the values of variables; "-" if there is none, as if it had only options. */
+const char *container_first_word(struct translation *translation, const struct container *container);
+bool container_passes_on(struct translation *translation, const struct named_text *variable); /* by its name alone */
 bool container_waits_for(const struct container *container, const char *service, const char *condition);
 struct word_array word_array_for_shell(struct translation *translation, const char *text); /* sh -c TEXT */
 __attribute__((format(printf, 3, 4))) void container_mark(struct translation *translation, struct container *container,
@@ -103,6 +108,25 @@ const char *mounts_find(struct translation *translation, struct container *conta
 /* The text with each path of the container replaced by the project's, as seen from `folder`. */
 const char *mounts_replace(struct translation *translation, struct container *container, const char *text,
                            const char *folder);
+
+/* The text with the values of those references that name a file of the project, as the container sees it. */
+const char *mounts_resolve(struct translation *translation, struct container *container, const char *text);
+
+/* ---- references.c: how the references in a text are written ---- */
+
+const char *references_keep(struct translation *translation, const struct keyed *at);   /* like reading_text */
+const char *references_mark_bare(struct translation *translation, const char *command); /* before it is split */
+const char *references_for_people(struct translation *translation, const char *text);
+/* For an entry with "variables". A command is a line whose words come from shell_word. */
+const char *references_for_list(struct translation *translation, const char *text, bool is_command);
+void references_add_shell_word(struct translation *translation, struct text *out,
+                               const char *word); /* for install.sh */
+/* For a script that a shell reads: each reference becomes a parameter, and a word of `arguments`, whose first is $3. */
+void references_add_script_word(struct translation *translation, struct text *script, const char *word,
+                                struct word_array *arguments);
+/* The files in which Compose looks for the service's variables, relative to the list. The first takes precedence. */
+struct word_array references_files(struct translation *translation, const struct container *container);
+const char *references_path(struct translation *translation, const struct variable_file *file);
 
 /* ---- service_keys.c, service_files.c, dockerfile.c, images.c or launch.c, files.c, in the order of their calls ----
  */

@@ -51,7 +51,8 @@ static const char *expand(struct building *building, const char *text) {
     } else if (word.unset != NULL && strcmp(word.unset, "PATH") != 0) {
         mark(building, arena_format(building->translation->arena, "what the base image may give $%s", word.unset));
     }
-    return result;
+    const bool is_variable = is_named(building->current, "ENV") || is_named(building->current, "ARG");
+    return is_variable ? result : variables_resolve(building->translation->state, result);
 }
 
 /* Reads the form ["a", "b"]. The list is not given if the text has another form. */

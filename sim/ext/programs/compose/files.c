@@ -27,16 +27,80 @@ static enum rank rank_of(const struct translation *translation, const struct con
 
 /* ---- programs.json ---- */
 
-static void add_environment(struct text *out, const struct named_texts *variables, const char *indent) {
-    for (uint32_t i = 0; i < variables->count; i++) {
-        text_add(out, i == 0 ? ",\n%s  \"env\": {\n%s    " : ",\n%s%.0s    ", indent, indent);
-        text_add_json(out, variables->items[i].name);
-        text_add(out, ": ");
-        text_add_json(out, variables->items[i].text);
+static bool has_variables(struct translation *translation, const struct container *it) {
+    const char *const commands[] = {it->line, it->ready, word_array_join(translation, &it->entrypoint)};
+    bool has = it->service->env_files.count > 0 || it->service->unset.count > 0;
+    for (size_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
+        has = has || variables_has_reference(translation->state, commands[i]);
     }
-    if (variables->count > 0) {
+    for (uint32_t i = 0; i < it->environment.count; i++) {
+        has = has || variables_has_reference(translation->state, it->environment.items[i].text);
+    }
+    for (uint32_t i = 0; i < it->mount_count; i++) {
+        has = has || (it->mounts[i].is_mounted && variables_has_reference(translation->state, it->mounts[i].text));
+    }
+    return has;
+}
+
+/* A text of the entry that is being written, which a run may fill with values. NULL stays NULL. */
+static const char *with_references(struct translation *translation, const char *text, bool is_command) {
+    return text != NULL && translation->entry_has_variables ? references_for_list(translation, text, is_command) : text;
+}
+
+/* Null passes a variable on by its name. */
+static void add_variable(struct text *out, const char *indent, bool is_first, const char *name, const char *value) {
+    text_add(out, is_first ? ",\n%s  \"env\": {\n%s    " : ",\n%s%.0s    ", indent, indent);
+    text_add_json(out, name);
+    text_add(out, value != NULL ? ": " : ": null");
+    if (value != NULL) {
+        text_add_json(out, value);
+    }
+}
+
+static void add_environment(struct translation *translation, struct text *out, const char *indent,
+                            const struct container *container) {
+    const struct named_texts *variables = &container->environment, *unset = &container->service->unset;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < variables->count; i++) {
+        const struct named_text *it = &variables->items[i];
+        add_variable(out, indent, count++ == 0, it->name,
+                     container_passes_on(translation, it) ? NULL : with_references(translation, it->text, false));
+    }
+    for (uint32_t i = 0; i < unset->count; i++) {
+        if (reading_find(variables, unset->items[i].name) == NULL && strchr(unset->items[i].name, '=') == NULL) {
+            add_variable(out, indent, count++ == 0, unset->items[i].name, NULL);
+        }
+    }
+    if (count > 0) {
         text_add(out, "\n%s  }", indent);
     }
+}
+
+static void add_variable_files(struct translation *translation, struct text *out, const char *indent,
+                               const struct container *container) {
+    const struct variable_files *own = &container->service->env_files;
+    for (uint32_t i = 0; i < own->count; i++) {
+        const struct variable_file *it = &own->items[i];
+        const bool is_long = it->is_raw || it->is_optional;
+        text_add(out, i == 0 ? ",\n%s  \"env_file\": [" : ", %.0s", indent);
+        text_add(out, "%s", is_long ? "{\"path\": " : "");
+        text_add_json(out, references_path(translation, it));
+        text_add(out, "%s%s%s%s", it->is_optional ? ", \"required\": false" : "",
+                 it->is_raw ? ", \"format\": \"raw\"" : "", is_long ? "}" : "", i + 1 == own->count ? "]" : "");
+    }
+    const struct word_array files = references_files(translation, container);
+    text_add(out, ",\n%s  \"variables\": [", indent);
+    for (uint32_t i = 0; i < files.count; i++) {
+        text_add(out, "%s", i > 0 ? ", " : "");
+        text_add_json(out, files.items[i]);
+    }
+    const char *project = reading_find(&translation->state->scope->variables, "COMPOSE_PROJECT_NAME");
+    if (translation->state->uses_project_name && project != NULL) {
+        text_add(out, ", {\"COMPOSE_PROJECT_NAME\": ");
+        text_add_json(out, project);
+        text_add(out, "}");
+    }
+    text_add(out, "]");
 }
 
 /* A value that is NULL is left out. */
@@ -67,9 +131,8 @@ static void add_mount(struct translation *translation, struct text *out, const s
         text_add(out, "%s", is_short ? "" : "\"source\": ");
         text_add_json(out, is_near ? path_from(translation, translation->folder, mount->source) : mount->source);
     } else if (mount->text != NULL) {
-        translation->result->has_variables = true;
         text_add(out, "\"text\": ");
-        text_add_json(out, mount->text);
+        text_add_json(out, with_references(translation, mount->text, false));
     } else {
         text_add(out, "\"type\": \"%s\"", mount->is_memory ? "tmpfs" : "volume");
     }
@@ -93,26 +156,29 @@ static void add_start(struct translation *translation, struct text *out, const c
     if (translation->request->has_images) {
         add_key(out, indent, "image", it->reference);
         add_key(out, indent, "entrypoint",
-                it->entrypoint.is_given ? word_array_join(translation, &it->entrypoint) : NULL);
-        add_key(out, indent, "command", it->command.is_given ? it->line : NULL);
+                it->entrypoint.is_given
+                    ? with_references(translation, word_array_join(translation, &it->entrypoint), true)
+                    : NULL);
+        add_key(out, indent, "command", it->command.is_given ? with_references(translation, it->line, true) : NULL);
         add_key(out, indent, "user", it->user);
         add_key(out, indent, "workdir", it->directory != NULL ? path_join(translation, "/", it->directory) : NULL);
         if (it->has_open_input || it->has_terminal) { /* the input of a terminal never ends either */
             text_add(out, ",\n%s  \"stdin_open\": true", indent);
         }
     } else {
-        add_key(out, indent, "prepare", it->prepare);
-        add_key(out, indent, "command", it->line != NULL ? it->line : "");
+        add_key(out, indent, "prepare", with_references(translation, it->prepare, true));
+        add_key(out, indent, "command", it->line != NULL ? with_references(translation, it->line, true) : "");
         add_key(out, indent, "writable",
                 it->writable != NULL ? path_from(translation, translation->folder, it->writable) : NULL);
     }
 }
 
-static void add_readiness(const struct translation *translation, struct text *out, const char *indent,
+static void add_readiness(struct translation *translation, struct text *out, const char *indent,
                           const struct container *container) {
     if (container->ready != NULL || container->ready_log != NULL) {
         text_add(out, ",\n%s  \"ready\": {\"%s\": ", indent, container->ready != NULL ? "command" : "log");
-        text_add_json(out, container->ready != NULL ? container->ready : container->ready_log);
+        text_add_json(out, container->ready != NULL ? with_references(translation, container->ready, true)
+                                                    : container->ready_log);
         text_add(out, "}");
     } else if (container->port > 0) {
         text_add(out, ",\n%s  \"ready\": {\"port\": %u}", indent, container->port);
@@ -129,8 +195,12 @@ static void add_program(struct translation *translation, const struct container 
         text_add(out, "  // NOT TRANSLATED: %s\n", container->marks.items[i]);
     }
     text_add(out, "%s\"%s\": {", indent, container->service->name);
+    translation->entry_has_variables = has_variables(translation, container);
     add_start(translation, out, indent, container);
-    add_environment(out, &container->environment, indent);
+    add_environment(translation, out, indent, container);
+    if (translation->entry_has_variables) {
+        add_variable_files(translation, out, indent, container);
+    }
     add_mounts(translation, out, container);
     if (container->when == NULL) {
         add_readiness(translation, out, indent, container);
@@ -218,7 +288,6 @@ void files_write(struct translation *translation) {
             if (rank_of(translation, container) != rank) {
                 continue;
             }
-            result->has_variables = result->has_variables || container->environment.count > 0;
             first = first != NULL ? first : container;
             add_program(translation, container, ++written >= result->systems);
             if (rank != RANK_LEFT_OUT) {

@@ -32,13 +32,26 @@ static const char *build_words(struct translation *translation, const struct con
     }
     for (uint32_t i = 0; i < container->build_arguments.count; i++) {
         const struct named_text *it = &container->build_arguments.items[i];
-        add_option(&words, "--build-arg", arena_format(translation->arena, "%s=%s", it->name, it->text));
+        text_add(&words, " --build-arg ");
+        references_add_shell_word(translation, &words,
+                                  container_passes_on(translation, it)
+                                      ? it->name
+                                      : arena_format(translation->arena, "%s=%s", it->name, it->text));
+    }
+    for (uint32_t i = 0; i < container->unset_arguments.count; i++) {
+        add_option(&words, "--build-arg", container->unset_arguments.items[i].name);
     }
     text_add(&words, " ");
     shell_word(&words, path_from(translation, translation->folder, container->context));
     if (container->dockerfile_text != NULL) {
-        const uint64_t end = hash_text(container->dockerfile_text);
-        text_add(&words, " <<'END%" PRIx64 "'\n%s\nEND%" PRIx64, end, container->dockerfile_text, end);
+        const uint64_t end = hash_text(references_for_people(translation, container->dockerfile_text));
+        if (variables_has_reference(translation->state, container->dockerfile_text)) {
+            text_add(&words, " <<END%" PRIx64 "\n$(printf %%s ", end);
+            references_add_shell_word(translation, &words, container->dockerfile_text);
+            text_add(&words, ")\nEND%" PRIx64, end);
+        } else {
+            text_add(&words, " <<'END%" PRIx64 "'\n%s\nEND%" PRIx64, end, container->dockerfile_text, end);
+        }
     }
     return translation_keep(translation, &words);
 }
@@ -79,6 +92,15 @@ static const char *choose_pull_policy(struct translation *translation, struct co
     return "";
 }
 
+static bool build_needs_variables(struct translation *translation, const struct container *container) {
+    bool needs =
+        container->unset_arguments.count > 0 || variables_has_reference(translation->state, container->dockerfile_text);
+    for (uint32_t i = 0; i < container->build_arguments.count; i++) {
+        needs = needs || variables_has_reference(translation->state, container->build_arguments.items[i].text);
+    }
+    return needs;
+}
+
 static void install(struct translation *translation, struct container *container) {
     struct text step = {0};
     container->build = container->context != NULL ? build_words(translation, container) : NULL;
@@ -90,6 +112,11 @@ static void install(struct translation *translation, struct container *container
     text_add(&step, "%s%s", choose_pull_policy(translation, container),
              container->build != NULL ? container->build : "");
     launch_add_step(translation, ". ./images.sh");
+    if (container->build != NULL && build_needs_variables(translation, container)) {
+        const struct word_array files = references_files(translation, container);
+        launch_add_step(translation,
+                        arena_format(translation->arena, "use_variables %s", word_array_join(translation, &files)));
+    }
     launch_add_step(translation, translation_keep(translation, &step));
 }
 
@@ -137,8 +164,8 @@ static const struct known_server {
     {"nginx", "nginx", NULL, NULL},
 };
 
-static const struct known_server *find_server(const struct container *container) {
-    const char *first = container->command.count > 0 ? container->command.items[0] : "-";
+static const struct known_server *find_server(struct translation *translation, const struct container *container) {
+    const char *first = container_first_word(translation, container);
     for (size_t i = 0; i < sizeof known_servers / sizeof known_servers[0] && container->image != NULL; i++) {
         const struct known_server *it = &known_servers[i];
         if (text_has_word(it->images, container->image) && container->entrypoint.count == 0 &&
@@ -150,9 +177,10 @@ static const struct known_server *find_server(const struct container *container)
 }
 
 /* Another port, or another log, would hide the usual sign. */
-static bool may_hide_sign(const struct container *container, const struct known_server *server) {
+static bool may_hide_sign(struct translation *translation, const struct container *container,
+                          const struct known_server *server) {
     for (uint32_t i = 0; i < container->command.count; i++) {
-        const char *word = container->command.items[i];
+        const char *word = variables_resolve(translation->state, container->command.items[i]);
         const bool names_port = strncasecmp(word, "-p", 2) == 0 || strstr(word, "port") != NULL;
         const bool names_file = strstr(word, ".conf") != NULL || strstr(word, ".cnf") != NULL;
         if (names_port || names_file || (server->line != NULL && strncmp(word, "--log", 5) == 0)) {
@@ -164,7 +192,8 @@ static bool may_hide_sign(const struct container *container, const struct known_
             return true;
         }
     }
-    return reading_find(&container->environment, "MYSQL_TCP_PORT") != NULL;
+    return reading_find(&container->environment, "MYSQL_TCP_PORT") != NULL ||
+           reading_find(&container->service->from_files, "MYSQL_TCP_PORT") != NULL;
 }
 
 static bool must_be_healthy(const struct translation *translation, const struct container *container) {
@@ -191,13 +220,14 @@ static struct container read_build(struct translation *translation, const struct
 /* Without any of these, the image's own health check counts. */
 static void choose_readiness(struct translation *translation, struct container *container,
                              const struct container *built) {
-    const struct known_server *server = find_server(built);
+    const struct known_server *server = find_server(translation, built);
     container->is_product = server != NULL;
     if (container->health.count > 0) {
         container->ready = word_array_join(translation, &container->health);
     } else if (!container->health.is_given && (built->health.count > 0 || must_be_healthy(translation, container))) {
         container->port = 0;
-    } else if (server != NULL && !may_hide_sign(container, server) && !may_hide_sign(built, server)) {
+    } else if (server != NULL && !may_hide_sign(translation, container, server) &&
+               !may_hide_sign(translation, built, server)) {
         container->ready = server->command;
         container->ready_log = server->line;
     }
@@ -210,7 +240,13 @@ void images_choose(struct translation *translation, struct container *container)
         return;
     }
     install(translation, container);
-    container->environment = container->service->environment;
+    for (uint32_t i = 0; i < container->service->environment.count; i++) {
+        const struct named_text *it = &container->service->environment.items[i];
+        if (reading_find(&container->service->from_files, it->name) == NULL) {
+            reading_put(translation->state, container->service->definitions[0].item, &container->environment, it->name,
+                        it->text);
+        }
+    }
     container->line = word_array_join(translation, &container->command);
     for (uint32_t i = 0; i < container->mount_count; i++) {
         choose_mount(translation, container, &container->mounts[i]);

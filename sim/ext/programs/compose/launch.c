@@ -68,12 +68,15 @@ static bool is_for_shell(const struct word_array *words) {
 static const char *launch_line(struct translation *translation, struct container *container,
                                const struct word_array *words, const char *folder) {
     struct text inner = {0}, line = {0};
+    struct word_array arguments = {0}; /* the shell must not read the value of a variable as code */
     if (is_for_shell(words) && strchr(words->items[2], ' ') != NULL) {
         text_add(&inner, "%s", mounts_replace(translation, container, words->items[2], folder));
     } else {
         text_add(&inner, "exec");
         for (uint32_t i = 0; i < words->count; i++) {
-            add_word(&inner, mounts_replace(translation, container, words->items[i], folder));
+            text_add(&inner, " ");
+            references_add_script_word(translation, &inner,
+                                       mounts_replace(translation, container, words->items[i], folder), &arguments);
         }
     }
     if (strstr(inner.bytes, "curl ") != NULL) {
@@ -86,6 +89,9 @@ static const char *launch_line(struct translation *translation, struct container
     text_add(&line, "sh launch.sh");
     add_path(translation, &line, folder);
     add_word(&line, inner.bytes);
+    for (uint32_t i = 0; i < arguments.count; i++) {
+        add_word(&line, arguments.items[i]);
+    }
     text_free(&inner);
     return translation_keep(translation, &line);
 }
@@ -207,13 +213,13 @@ static void add_nginx_files(struct translation *translation, struct container *c
 static void add_arguments(struct translation *translation, struct container *container, const struct word_array *words,
                           struct text *line) {
     for (uint32_t i = 1; i < words->count; i++) {
-        const char *word = words->items[i];
+        const char *word = mounts_resolve(translation, container, words->items[i]);
         if (text_has_word("--dir -D", word)) {
             i++; /* the data is in the node's folder */
             continue;
         }
         if (text_has_word("--port -p", word) && i + 1 < words->count) {
-            container->port = (uint16_t)strtoul(words->items[i + 1], NULL, 10);
+            container->port = (uint16_t)strtoul(variables_resolve(translation->state, words->items[i + 1]), NULL, 10);
         }
         const char *source =
             word[0] == '/' ? mounts_find(translation, container, path_join(translation, "/", word)) : NULL;
@@ -285,20 +291,23 @@ static void translate_environment(struct translation *translation, struct contai
     uint32_t kept = 0;
     for (uint32_t i = 0; i < all->count; i++) {
         struct named_text variable = all->items[i];
-        const char *source = NULL;
+        const char *source = NULL, *path = mounts_resolve(translation, container, variable.text);
+        bool is_written = reading_find(&container->service->from_files, variable.name) == NULL;
         if (strcmp(variable.name, "PATH") == 0 || !is_variable_name(variable.name)) {
             container_mark(translation, container, "the variable %.60s", variable.name);
             continue;
         }
-        if (variable.text[0] == '/' && variable.text[1] != '\0') {
-            source = mounts_find(translation, container, path_join(translation, "/", variable.text));
+        if (path[0] == '/' && path[1] != '\0') {
+            source = mounts_find(translation, container, path_join(translation, "/", path));
         }
         if (source != NULL && (path_is_file(source) || text_has_word("PYTHONPATH NODE_PATH", variable.name))) {
             variable.text = path_from(translation, folder, source);
+            is_written = true;
         } else if (source != NULL) {
             container_mark(translation, container, "%.60s, if it is a path in the container", variable.name);
         }
-        all->items[kept++] = variable;
+        all->items[kept] = variable;
+        kept += is_written;
     }
     all->count = kept;
 }
@@ -335,7 +344,7 @@ static void mark_mounts(struct translation *translation, struct container *conta
 static struct word_array whole_command(struct translation *translation, const struct container *container,
                                        const struct known_image *image) {
     const struct word_array *entrypoint = &container->entrypoint, *command = &container->command;
-    const char *first = command->count > 0 ? command->items[0] : "-", *ending = strrchr(first, '.');
+    const char *first = container_first_word(translation, container), *ending = strrchr(first, '.');
     bool is_only_arguments =
         first[0] == '-' || strstr(first, "://") != NULL || (ending != NULL && strcmp(ending, ".conf") == 0);
     struct word_array words = {0};

@@ -117,11 +117,28 @@ const char *mounts_find(struct translation *translation, struct container *conta
     return found;
 }
 
+const char *mounts_resolve(struct translation *translation, struct container *container, const char *text) {
+    struct text out = {0};
+    for (uint32_t tries = 0; *text != '\0';) {
+        const char *begin = text;
+        const struct reference *it = variables_take_reference(translation->state, &text);
+        const char *source = NULL;
+        text += it == NULL;
+        if (it != NULL && it->value[0] == '/' && strlen(it->value) < MOST_PATH_BYTES && tries++ < MOST_MOUNTS) {
+            source = mounts_find(translation, container, path_join(translation, "/", it->value));
+        }
+        const bool is_path = source != NULL && (path_is_file(source) || path_is_folder(source));
+        text_add_bytes(&out, is_path ? it->value : begin, is_path ? strlen(it->value) : (size_t)(text - begin));
+    }
+    return translation_keep(translation, &out);
+}
+
 const char *mounts_replace(struct translation *translation, struct container *container, const char *text,
                            const char *folder) {
     static const char separators[] = " \t\n\"'=;&|<>(),";
     struct text out = {0};
     uint32_t tries = 0;
+    text = mounts_resolve(translation, container, text);
     text_add(&out, "%s", "");
     while (*text != '\0') {
         size_t length = strcspn(text, separators);

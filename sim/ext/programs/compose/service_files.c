@@ -101,8 +101,12 @@ static void find_granted(struct translation *translation, const char *name, stru
                 const char *file = reading_text_at(state, &it, "file"),
                            *variable = reading_text_at(state, &it, "environment");
                 mount->source = file != NULL ? path_in_project(translation, document, file) : NULL;
+                state->keeps_references = true;
                 mount->text =
-                    variable != NULL ? variables_get(state, variable) : reading_text_at(state, &it, "content");
+                    variable != NULL
+                        ? variables_replace(state, &it, arena_format(translation->arena, "${%s}", variable), true)
+                        : reading_text_at(state, &it, "content");
+                state->keeps_references = false;
             }
         }
     }

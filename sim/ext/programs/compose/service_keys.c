@@ -26,7 +26,7 @@ static void read_list(struct translation *translation, const struct keyed *at, u
                       struct word_array *words) {
     for (uint32_t i = first, count = reading_count(translation->state, at, SHAPE_LIST); i < count; i++) {
         struct keyed member = reading_member(at, i);
-        const char *word = reading_text(translation->state, &member);
+        const char *word = references_keep(translation, &member);
         word_array_add(translation, words, word != NULL ? word : "");
     }
 }
@@ -41,8 +41,9 @@ static void read_command(struct translation *translation, const struct keyed *it
         read_list(translation, &at, 0, words);
         return;
     }
-    const char *text = reading_text(translation->state, &at);
-    const char *rest = word_array_split(translation, words, text != NULL ? text : "");
+    const char *text = references_keep(translation, &at);
+    const char *rest =
+        word_array_split(translation, words, references_mark_bare(translation, text != NULL ? text : ""));
     if (strspn(rest, ";&|<>()`") > 0) {
         container_mark(translation, container, "its %s from \"%.60s\" on; that needs sh -c, in Compose too", key, rest);
     } else if (rest[0] != '\0') {
@@ -59,7 +60,7 @@ static void read_health(struct translation *translation, const struct keyed *ite
     }
     if (is_shape(&test, SHAPE_LIST)) {
         read_list(translation, &test, 0, &words);
-        const char *form = words.count > 0 ? words.items[0] : "NONE";
+        const char *form = words.count > 0 ? variables_resolve(state, words.items[0]) : "NONE";
         container->health = (struct word_array){.is_given = true};
         if (strcmp(form, "CMD") == 0) {
             read_list(translation, &test, 1, &container->health);
@@ -75,7 +76,7 @@ static void read_health(struct translation *translation, const struct keyed *ite
             reading_fail_expected(state, &test, "CMD or CMD-SHELL and then a command, or NONE");
         }
     } else if (reading_has(&test)) {
-        const char *line = reading_text(state, &test);
+        const char *line = references_keep(translation, &test);
         container->health = word_array_for_shell(translation, line != NULL ? line : "true");
     }
 }
@@ -112,15 +113,17 @@ static void read_build(struct translation *translation, const struct definition 
     const char *context = NULL;
     if (reading_is_replaced(&build)) {
         container->context = container->dockerfile = container->dockerfile_text = container->stage = NULL;
-        container->build_arguments.count = 0;
+        container->build_arguments.count = container->unset_arguments.count = 0;
     }
     if (is_shape(&build, SHAPE_MAPPING)) {
         struct keyed arguments = reading_get(translation->state, &build, "args");
         take_text(translation, &build, "context", &context);
         take_text(translation, &build, "dockerfile", &container->dockerfile);
+        translation->state->keeps_references = true;
         take_text(translation, &build, "dockerfile_inline", &container->dockerfile_text);
+        translation->state->keeps_references = false;
         take_text(translation, &build, "target", &container->stage);
-        environment_read_list(translation->state, &arguments, &container->build_arguments, &(struct named_texts){0});
+        environment_read_list(translation->state, &arguments, &container->build_arguments, &container->unset_arguments);
         mark_other_keys(translation, &build, "build.",
                         "context dockerfile dockerfile_inline target args cache_from cache_to tags", container);
     } else {

@@ -115,6 +115,18 @@ static bool has_operator(const char *line, char *error, size_t size) {
     return is_found;
 }
 
+/* Returns whether there were any. */
+static bool remove_value_marks(char *word) {
+    char *to = word;
+    const char *at = word;
+    for (; *at != '\0'; at++) {
+        *to = *at;
+        to += *at != COMMAND_VALUE_MARK;
+    }
+    *to = '\0';
+    return to < at;
+}
+
 const char *const *commands_split(const char *line, const char *folder, char *error, size_t size) {
     if (has_operator(line, error, size)) {
         return NULL;
@@ -123,7 +135,8 @@ const char *const *commands_split(const char *line, const char *folder, char *er
     size_t count = 0;
     char *word;
     while (count < MOST_WORDS && (word = shell_next_word(&line, SHELL_PLAIN)) != NULL) {
-        words[count] = folder != NULL ? absolute(word, folder, count == 0) : word;
+        const bool has_value = remove_value_marks(word);
+        words[count] = folder != NULL && (!has_value || count == 0) ? absolute(word, folder, count == 0) : word;
         count++;
     }
     if (count == MOST_WORDS && line[strspn(line, " \t")] != '\0') {
@@ -131,7 +144,8 @@ const char *const *commands_split(const char *line, const char *folder, char *er
         return NULL;
     }
     if (count < MOST_WORDS && *line != '\0') {
-        snprintf(error, size, "the quotation mark at \"%.100s\" is not closed", line);
+        const size_t shown = strcspn(line, (char[]){COMMAND_VALUE_MARK, '\0'});
+        snprintf(error, size, "the quotation mark at \"%.*s\" is not closed", (int)(shown < 100 ? shown : 100), line);
         return NULL;
     }
     if (count == 0) {

@@ -10,6 +10,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/* Stands before the value of a variable in a command. An argument with a value is never taken for a path. */
+#define COMMAND_VALUE_MARK '\xff'
+
 /* Splits a command into arguments as a shell would. Names of existing files become absolute, because the program starts
  * in another folder. They are relative to `folder`, which is NULL for a command inside an image. On failure, returns
  * NULL with a sentence in `error`. */

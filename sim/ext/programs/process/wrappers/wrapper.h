@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 /* A variable for which hunts draw a value. */
 struct variable_choice {
@@ -30,6 +31,7 @@ struct command_settings {
     const struct layout *layout;
     const char *entrypoint;     /* with an image: the beginning of its command line */
     const char *const *aliases; /* further host names */
+    uint64_t written_hash;      /* of its entry before the values of variables were filled in; 0: it has none */
     int stop_signal;
     bool restarts; /* after it has exited */
 };
