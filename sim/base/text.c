@@ -143,19 +143,17 @@ void text_add(struct text *text, const char *format, ...) {
     text->length += (size_t)length;
 }
 
-/* Returns the locale to go back to. The rest of the program stays in "C", so that letters are those of ASCII. */
-static locale_t enter_utf8_locale(void) {
-    static locale_t utf8;
-    if (utf8 == (locale_t)0) {
-        utf8 = newlocale(LC_CTYPE_MASK, "C.UTF-8", (locale_t)0);
+/* Only LC_CTYPE, so that numbers keep their point. WASI's C library ignores uselocale. */
+static void use_utf8_locale(void) {
+    if (MB_CUR_MAX == 1) {
+        setlocale(LC_CTYPE, "C.UTF-8");
     }
-    return uselocale(utf8);
 }
 
 bool text_add_utf16(struct text *out, const char *bytes, size_t length) {
     const unsigned char *at = (const unsigned char *)bytes;
     const size_t high = at[0] == 0xff; /* the index of a unit's upper byte */
-    const locale_t before = enter_utf8_locale();
+    use_utf8_locale();
     mbstate_t state = {0};
     bool is_good = length % 2 == 0;
     text_add_bytes(out, "", 0);
@@ -165,7 +163,6 @@ bool text_add_utf16(struct text *out, const char *bytes, size_t length) {
         is_good = count != (size_t)-1 && (count > 0 || i + 2 < length); /* 0: the first half of a pair */
         text_add_bytes(out, character, is_good ? count : 0);
     }
-    uselocale(before);
     return is_good;
 }
 
@@ -176,12 +173,11 @@ size_t text_next_width(const char **at) {
         *at += hidden > 0 ? hidden : 1;
         return 1;
     }
-    const locale_t before = enter_utf8_locale();
+    use_utf8_locale();
     wchar_t character;
     const size_t length = mbrtowc(&character, *at, strnlen(*at, 4), &(mbstate_t){0});
     const bool is_utf8 = length <= 4;
     const int width = is_utf8 ? wcwidth(character) : 1;
-    uselocale(before);
     *at += is_utf8 ? length : 1;
     return width >= 0 ? (size_t)width : 1;
 }

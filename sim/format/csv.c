@@ -8,6 +8,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <strings.h>
 
 /* ---- Rows ---- */
 
@@ -170,7 +171,7 @@ static void find_position(struct csv_table *table, uint32_t column) {
     const char *name = table->names[column];
     bool is_found = false;
     for (uint32_t i = 0; i < table->row.count; i++) {
-        if (strcmp(table->row.cells[i].text, name) == 0) {
+        if (strcasecmp(table->row.cells[i].text, name) == 0) {
             if (is_found) {
                 fail_table(table, table->row.cells[i].at, "found a second column \"%s\"; expected only one", name);
             }

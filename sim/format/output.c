@@ -38,6 +38,11 @@ static bool make_folder(const char *folder, struct text *error) {
     return true;
 }
 
+#ifdef __wasi__ /* whose descriptors are not those of the process */
+static bool leads_to_descriptor(const char *path) {
+    return strncmp(path, "/dev/std", strlen("/dev/std")) == 0 || strncmp(path, "/dev/fd/", strlen("/dev/fd/")) == 0;
+}
+#else
 /* The descriptor of this process that a link such as /dev/stdout leads to; -1: none. Opening that link again would
  * empty the file, and write over what goes to the descriptor. */
 static int find_descriptor(const char *path) {
@@ -55,10 +60,15 @@ static int find_descriptor(const char *path) {
     return -1;
 }
 
+static bool leads_to_descriptor(const char *path) {
+    return find_descriptor(path) >= 0;
+}
+#endif
+
 bool output_is_stream(const char *path) {
     struct stat status;
     return stat(path, &status) == 0 && !S_ISDIR(status.st_mode) &&
-           (!S_ISREG(status.st_mode) || find_descriptor(path) >= 0);
+           (!S_ISREG(status.st_mode) || leads_to_descriptor(path));
 }
 
 bool output_has_content(const char *path) {

@@ -5,7 +5,6 @@
 
 #include "sim/base/visible.h"
 #include "sim/ext/programs/process/commands/commands.h"
-#include "sim/format/json_pull.h"
 #include "sim/machine/application.h"
 
 #include <ctype.h>
@@ -65,26 +64,33 @@ static size_t match_odd_number(const char *at, const char *end) {
     return length;
 }
 
-/* Copies the line as strict JSON: odd numbers become strings, and halves of surrogate pairs become text. False: more
+enum { ESCAPE_BYTES = 6 }; /* of one UTF-16 unit */
+
+static bool is_surrogate(const char *at, const char *end, const char *second_digits) {
+    return end - at >= ESCAPE_BYTES && match(at, end, "\\ud") > 0 && strchr(second_digits, at[3]) != NULL;
+}
+
+/* Copies the line as strict JSON: odd numbers become strings, and lone surrogates become question marks. False: more
  * follows the first object, which the parser would silently drop. */
 static bool make_strict(const char *at, const char *end, struct text *out) {
     bool is_in_string = false;
     int64_t depth = 0;
     for (size_t length; at < end; at += length) {
-        const struct json_escape escape =
-            is_in_string && *at == '\\' ? json_decode_escape(at, end) : (struct json_escape){0};
         length = is_in_string ? 0 : match_odd_number(at, end);
         if (length > 0) {
             text_add(out, "\"%.*s\"", (int)length, at);
-        } else if (escape.taken > 0) {
-            length = escape.taken;
-            text_add(out, "%s%.*s", escape.length == escape.taken ? "\\" : "", (int)length, at);
+        } else if (is_surrogate(at, end, "89abAB") && is_surrogate(at + ESCAPE_BYTES, end, "cdefCDEF")) {
+            length = (size_t)2 * ESCAPE_BYTES;
+            text_add_bytes(out, at, length);
+        } else if (is_surrogate(at, end, "89abcdefABCDEF")) {
+            length = ESCAPE_BYTES;
+            text_add(out, "?");
         } else if (!is_in_string && isspace((unsigned char)*at)) {
             length = 1;
         } else if (depth == 0 && out->length > 0) {
             return false;
         } else {
-            length = 1;
+            length = *at == '\\' && at + 1 < end ? 2 : 1;
             is_in_string ^= *at == '"';
             depth += is_in_string ? 0 : (*at == '{') - (*at == '}');
             text_add_bytes(out, at, length);

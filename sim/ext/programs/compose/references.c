@@ -36,20 +36,41 @@ const char *references_for_people(struct translation *translation, const char *t
     return translation_keep(translation, &out);
 }
 
+/* Leaves or enters single quotes. Two marks in a row could become an empty word, so they cancel out. */
+static void turn_quotes(struct text *out, size_t *turned_at) {
+    if (out->length > 0 && *turned_at == out->length) {
+        out->bytes[--out->length] = '\0';
+        *turned_at = 0;
+    } else {
+        text_add(out, "'");
+        *turned_at = out->length;
+    }
+}
+
 const char *references_for_list(struct translation *translation, const char *text, bool is_command) {
     struct text out = {0};
     char quote = '\0';
+    size_t turned_at = 0;
+    bool follows_reference = false;
     while (*text != '\0') {
-        const bool wants_quotes = *text == REFERENCE_MARK;
+        const bool turns = is_command && (*text == REFERENCE_MARK) != (quote != '\0');
         const struct reference *reference = variables_take_reference(translation->state, &text);
-        if (reference != NULL) {
-            const char *turn = is_command && wants_quotes != (quote != '\0') ? "'" : "";
-            text_add(&out, "%s%s%s", turn, reference->written, turn);
-            continue;
+        if (reference != NULL && turns) {
+            turn_quotes(&out, &turned_at);
+            text_add(&out, "%s", reference->written);
+            turn_quotes(&out, &turned_at);
+        } else if (reference != NULL) {
+            text_add(&out, "%s", reference->written);
+        } else if (is_command && *text == '\'') {
+            turned_at = follows_reference ? turned_at : 0; /* elsewhere, '' is a word of its own */
+            turn_quotes(&out, &turned_at);
+            text += shell_pass_byte(text, &quote);
+        } else {
+            for (const char *end = text + shell_pass_byte(text, &quote); text < end; text++) {
+                text_add(&out, *text == '$' ? "$$" : "%c", *text);
+            }
         }
-        for (const char *end = text + shell_pass_byte(text, &quote); text < end; text++) {
-            text_add(&out, *text == '$' ? "$$" : "%c", *text);
-        }
+        follows_reference = reference != NULL;
     }
     return translation_keep(translation, &out);
 }
