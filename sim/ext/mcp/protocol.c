@@ -179,35 +179,38 @@ static void receive(struct calls *calls, const struct received_line *line, const
     }
 }
 
-/* Whether a reply can repeat these bytes as its id. JSON allows an escaped NUL, which our own strings cannot hold. */
-static bool is_id_text(const char *id, struct problems *problems) {
-    char *plain = arena_text(problems->arena, id);
-    for (char *nul = plain; (nul = strstr(nul, "\\u0000")) != NULL;) {
-        nul[strlen("\\u000")] = '1';
-    }
+static bool is_id_text(const char *text, size_t length, struct problems *problems) {
     struct json_places places = {.arena = problems->arena, .is_stored = true};
-    cJSON *value = json_parse(plain, strlen(plain), 0, &places, problems);
+    cJSON *value = json_parse(text, length, 0, &places, problems);
     const bool is_id = cJSON_IsString(value) || cJSON_IsNumber(value);
     cJSON_Delete(value);
     return is_id;
 }
 
 /* The id of a line that is refused, as it was written; NULL: none. With it, the client need not wait for its timeout.
- */
+ * JSON allows an escaped NUL, which our strings cannot hold, so this reads a copy with another character there. */
 static const char *find_id(const char *line, size_t length, struct problems *problems) {
-    struct json_pull pull = json_pull_of(line, length);
+    char *copy = memcpy(arena_alloc(problems->arena, length + 1), line, length + 1), key[8];
+    for (char *nul = copy; (nul = strstr(nul, "\\u0000")) != NULL;) {
+        nul[strlen("\\u000")] = '1';
+    }
+    struct json_pull pull = json_pull_of(copy, length);
     const char *id = NULL;
-    char key[8];
+    size_t id_length = 0;
     const bool is_object = json_pull_enter(&pull, '{');
     while (is_object && json_pull_member(&pull, key, sizeof key)) {
         json_pull_peek(&pull);
         const char *begin = pull.at;
         json_pull_skip(&pull);
         if (id == NULL && strcmp(key, "id") == 0) {
-            id = arena_format(problems->arena, "%.*s", (int)(pull.at - begin), begin);
+            id = begin;
+            id_length = (size_t)(pull.at - begin);
         }
     }
-    return id != NULL && pull.problem == NULL && is_id_text(id, problems) ? id : NULL;
+    if (id == NULL || pull.problem != NULL || !is_id_text(id, id_length, problems)) {
+        return NULL;
+    }
+    return arena_format(problems->arena, "%.*s", (int)id_length, line + (id - copy));
 }
 
 void protocol_receive(struct calls *calls, const char *text, size_t length) {

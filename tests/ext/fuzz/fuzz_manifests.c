@@ -131,46 +131,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
 
 enum { ROUNDS = 200 };
 
-static const char *const words[] = {"{",
-                                    "}",
-                                    "[",
-                                    "]",
-                                    ", ",
-                                    ": ",
-                                    "- ",
-                                    "\n",
-                                    "\n  ",
-                                    "\n---\n",
-                                    "\"",
-                                    "&a ",
-                                    "*a",
-                                    "<<: ",
-                                    "*labels",
-                                    "!reset ",
-                                    "!override ",
-                                    "${",
-                                    "${A:-",
-                                    "${A:?}",
-                                    "$$",
-                                    "$PATH",
-                                    "\xfd"
-                                    "0\xfe",
-                                    "'",
-                                    "null",
-                                    "0",
-                                    "-1",
-                                    "1e308",
-                                    "nan",
-                                    "10000",
-                                    "1ns",
-                                    "1h",
-                                    "all",
-                                    "web",
-                                    "db",
-                                    "extends: web",
-                                    "\xff",
-                                    "\\0",
-                                    NULL};
+static const char *const words[] = {
+    "{",       "}",      "[",     "]",     ", ",        ": ",      "- ",      "\n",         "\n  ",
+    "\n---\n", "\"",     "&a ",   "*a",    "<<: ",      "*labels", "!reset ", "!override ", "${",
+    "${A:-",   "${A:?}", "$$",    "$PATH", "\3750\376", "'",       "null",    "0",          "-1",
+    "1e308",   "nan",    "10000", "1ns",   "1h",        "all",     "web",     "db",         "extends: web",
+    "\xff",    "\\0",    NULL};
 
 int main(int count, char **paths) {
     static char seed[MUTATE_MOST_BYTES], bytes[MUTATE_MOST_BYTES];
