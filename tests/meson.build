@@ -496,6 +496,8 @@ scripts = [
   'command/run/verdicts',
   'command/base/files',
   'command/base/outputs',
+  'command/base/own_files',
+  'command/base/saved_again',
   'command/base/pairs',
   'command/base/agreement',
   'command/base/unfinished',
@@ -562,6 +564,7 @@ foreach model : ['raft', 'paxos', 'quorum', 'feed']
   test('models-job-' + model, find_program('models/job'), args: [spacelike, model], protocol: 'tap', suite: 'strict')
 endforeach
 
+test('command-base-users_text', find_program('command/base/users_text'), args: [spacelike], protocol: 'tap', suite: 'slow')
 test('command-base-pairs-all', find_program('command/base/pairs'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
 # Interrupts the same long commands at many more moments.
 test('command-interrupted-often', find_program('command/interrupted'), args: [spacelike, '20'], protocol: 'tap', suite: 'full')
@@ -642,6 +645,9 @@ seeds = files('data/scenario/everything.json', 'data/scenario/over.json', 'data/
 test('fuzz-scenario', fuzz_scenario, args: seeds, protocol: 'tap', suite: 'quick')
 test('fuzz-scenario-long', fuzz_scenario, args: seeds, protocol: 'tap', suite: 'full',
   env: {'FUZZ_ROUNDS': '100000'})
+fuzz_text = executable('fuzz_text', ['fuzz/fuzz_text.c', 'fuzz/mutate.c'], dependencies: formats)
+test('fuzz-text', fuzz_text, protocol: 'tap', suite: 'quick')
+test('fuzz-text-long', fuzz_text, protocol: 'tap', suite: 'full', env: {'FUZZ_ROUNDS': '1000000'})
 fuzz_round_trips = executable('fuzz_round_trips', ['fuzz/fuzz_round_trips.c', 'fuzz/mutate.c'], dependencies: fake_model)
 test('fuzz-round_trips', fuzz_round_trips, protocol: 'tap', suite: 'quick')
 test('fuzz-round_trips-long', fuzz_round_trips, protocol: 'tap', suite: 'full', env: {'FUZZ_ROUNDS': '100000'})

@@ -26,7 +26,7 @@ static void widen(struct columns *columns, const struct run_finding *finding) {
 static void print_finding(const struct run_finding *finding, const struct run_finding *before, uint64_t runs,
                           const char *members, const struct columns *columns, FILE *to) {
     static const char *const colours[FINDING_LEVELS] = {TERMINAL_RED, TERMINAL_YELLOW, TERMINAL_YELLOW, TERMINAL_DIM};
-    const bool has_colour = wants_colour(to), fits = (int)strlen(members) <= columns->members;
+    const bool has_colour = wants_colour(to), fits = (int)text_width(members) <= columns->members;
     const bool goes_on = before != NULL && finding_shares_entry(before, finding);
     struct text sentence = {0};
     text_add(&sentence, "%s%s", fits ? "" : members, fits ? "" : ": ");
@@ -36,7 +36,8 @@ static void print_finding(const struct run_finding *finding, const struct run_fi
             goes_on ? "" : finding_kinds[finding->kind].name);
     size_t column = (size_t)columns->indent + (size_t)columns->level + (size_t)columns->name + 4;
     if (columns->members > 0) {
-        fprintf(to, "%-*s  ", columns->members, fits ? members : "");
+        const char *shown = fits ? members : "";
+        fprintf(to, "%-*s  ", text_field(shown, columns->members), shown);
         column += (size_t)columns->members + 2;
     }
     report_wrapped(to, sentence.bytes, column, column);
@@ -176,7 +177,7 @@ void report_finding_lines(const struct findings *findings, int indent, FILE *to)
 void report_finding_groups(const struct finding_groups *groups, uint32_t pool_count, bool is_verbose, FILE *to) {
     struct columns columns = {.indent = 2};
     for (const struct finding_group *it = groups->items; it < groups->items + groups->count; it++) {
-        const int width = (int)strlen(finding_group_members(it, pool_count).text);
+        const int width = (int)text_width(finding_group_members(it, pool_count).text);
         if (is_only_named(&it->finding, is_verbose)) {
             columns.level = columns.level > (int)strlen("notes") ? columns.level : (int)strlen("notes");
             continue;
@@ -287,7 +288,9 @@ static bool is_error(enum exit_status status) {
 
 void report_last_status(enum exit_status status, struct last_line line, const char *rest, FILE *to) {
     if (is_error(status)) {
-        fprintf(to, "%s%s\n", wants_colour(to) ? TERMINAL_BOLD TERMINAL_RED "ERROR" TERMINAL_PLAIN : "ERROR", rest);
+        const bool has_colour = wants_colour(to);
+        fprintf(to, "%s%sERROR%s%s\n", has_colour ? TERMINAL_BOLD : "", has_colour ? TERMINAL_RED : "",
+                has_colour ? TERMINAL_PLAIN : "", rest);
     } else {
         report_last_line(verdict_of_exit(status), line, rest, to);
     }
@@ -295,7 +298,9 @@ void report_last_status(enum exit_status status, struct last_line line, const ch
 
 const char *report_status(enum exit_status status, bool colour) {
     if (is_error(status)) {
-        return colour ? TERMINAL_RED "error" TERMINAL_PLAIN "       " : "error       ";
+        static char coloured[48];
+        snprintf(coloured, sizeof coloured, "%serror%s       ", TERMINAL_RED, TERMINAL_PLAIN);
+        return colour ? coloured : "error       ";
     }
     return report_verdict(verdict_of_exit(status), colour);
 }

@@ -189,7 +189,7 @@ static size_t list_next_tokens(const struct automaton *automaton, const bool *is
 
 static void tell_misfit(const struct automaton *automaton, const bool *is_active, const char *token,
                         struct text *problem) {
-    const char *names[MOST_TOKENS];
+    const char *names[MOST_TOKENS] = {NULL};
     const size_t count = list_next_tokens(automaton, is_active, names);
     const char *near = text_suggest(token, names, count);
     text_add(problem, "found \"");

@@ -1,8 +1,10 @@
 #include "sim/ext/reproductions/command/reproduce_files.h"
 
 #include "sim/base/memory.h"
+#include "sim/command/base/outputs.h"
 #include "sim/ext/reproductions/command/reproduce_plot.h"
 #include "sim/format/file.h"
+#include "sim/format/json.h"
 #include "sim/format/output.h"
 
 #include <inttypes.h>
@@ -42,7 +44,7 @@ static enum exit_status keep_plot(const struct reproduce_work *work, const struc
     bool is_good = reproduce_read_figures(reproduction, figures->bytes != NULL ? figures->bytes : "", measured, &error);
     if (is_good) {
         reproduce_plot(reproduction, measured, &plot.content);
-        is_good = output_write(reproduction->folder, &plot, 1, &error);
+        is_good = outputs_write_results(reproduction->folder, &plot, 1, &error);
     }
     if (!is_good) {
         reproduce_complain(work->arguments, &error);
@@ -57,7 +59,9 @@ enum exit_status reproduce_plot_again(const struct reproduce_work *work) {
     struct text path = {0}, figures = {0};
     text_add(&path, "%s/figures.csv", work->reproduction->folder);
     enum exit_status status = EXIT_HELD;
-    if (file_read_bytes(path.bytes, SIZE_MAX, &figures)) {
+    const char *problem;
+    figures.bytes = file_read(path.bytes, JSON_MOST_BYTES, &figures.length, &problem);
+    if (figures.bytes != NULL) {
         status = keep_plot(work, &figures);
     } else {
         fprintf(stderr, "%s has no figures yet: spacelike reproduce %s\n", work->reproduction->name,
@@ -78,7 +82,7 @@ enum exit_status reproduce_keep_files(const struct reproduce_work *work) {
         status =
             exit_worse(status, reproduce_compare_file(work->reproduction->folder, files[i].name, &files[i].content));
     }
-    if (!work->arguments->check && !output_write(work->reproduction->folder, files, count, &error)) {
+    if (!work->arguments->check && !outputs_write_results(work->reproduction->folder, files, count, &error)) {
         reproduce_complain(work->arguments, &error);
         status = EXIT_INPUT;
     }
