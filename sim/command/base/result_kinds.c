@@ -43,7 +43,7 @@ static const struct {
     {"transactions*.edn",
      &(const struct result_kind){"a history of transactions", "^[{]:type:invoke,:process[0-9]+,:f:txn"}},
     {"programs.log", &result_program_log},
-    {"packets.pcap", &(const struct result_kind){"a capture of packets", "^M<e"}},
+    {"packets.pcap", &(const struct result_kind){"a capture of packets", "^<Me"}},
     {"*.decisions",
      &(const struct result_kind){"a record of decisions", "^format[0-9]+,[0-9]+decisions:|[0-9]s[^/]+/[0-9]"}},
     {"README.md", &(const struct result_kind){"a page of a reproduction", "^#.*`spacelikereproduce"}},

@@ -264,14 +264,6 @@ void copy_on_event(void *context, const struct event *event) {
     }
 }
 
-static void note_data_copy(const struct node *node) {
-    struct cluster *cluster = node->cluster;
-    if (cluster->has_copied_data == NULL) {
-        cluster->has_copied_data = arena_alloc(cluster->arena, cluster->config->system_count * sizeof(bool));
-    }
-    cluster->has_copied_data[node->system_index] = true;
-}
-
 static struct copy *add_copy(const struct node *node, const struct copy_order *order) {
     struct cluster *cluster = node->cluster;
     struct copy *copy = arena_alloc(cluster->arena, sizeof *copy);
@@ -310,9 +302,6 @@ enum copy_state node_copy(struct node *node, struct copy_order order) {
     }
     if (copy == NULL || copy->order.bytes == 0 || copy->order.id != order.id) {
         node_copy_end(node, order.to);
-        if (!order.is_of_log) {
-            note_data_copy(node);
-        }
         if (order.bytes <= (order.has_no_message ? 0 : chunk_bytes_of(node, &order))) {
             if (!order.is_of_log) {
                 restore_note_copy(&cluster->nodes[order.to]);
@@ -354,7 +343,6 @@ struct copy *copy_open(const struct node *sender, const struct node *receiver, u
     /* The one sender stands for all peers, each of which would send a part. */
     copy->order.throttle = sender->system->restore_throttle * (sender->system->nodes - 1);
     copy->record = NO_RECORD;
-    note_data_copy(sender);
     return copy;
 }
 
@@ -383,8 +371,4 @@ void copy_close(struct cluster *cluster, struct copy *copy) {
 const struct copy_record *cluster_copies(const struct cluster *cluster, uint32_t *count) {
     *count = cluster->copy_record_count;
     return cluster->copy_records;
-}
-
-bool cluster_has_copied_data(const struct cluster *cluster, uint32_t system) {
-    return cluster->has_copied_data != NULL && cluster->has_copied_data[system];
 }

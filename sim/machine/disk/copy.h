@@ -13,7 +13,6 @@ struct copy_record {
 };
 
 const struct copy_record *cluster_copies(const struct cluster *cluster, uint32_t *count); /* ascending by `began` */
-bool cluster_has_copied_data(const struct cluster *cluster, uint32_t system); /* a store's data, however little */
-bool cluster_has_lost_existing_data(const struct cluster *cluster, uint32_t system); /* no node has it any more */
+bool cluster_has_lost_existing_data(const struct cluster *cluster, uint32_t system);      /* no node has it any more */
 
 #endif

@@ -182,7 +182,8 @@ struct fair_filling fair_defaults_fill(struct reader *reader) {
 
 void fair_defaults_start_clients(struct reader *reader) {
     const cJSON *root = reader->source->tree;
-    if (!fair_has_system_that(reader, has_first_election)) {
+    /* An exploration must also try the requests that come before a leader. */
+    if (reader->is_untimed || !fair_has_system_that(reader, has_first_election)) {
         return;
     }
     for (cJSON *load = designs_next_workload(root, NULL); load != NULL; load = designs_next_workload(root, load)) {

@@ -67,7 +67,8 @@ static double miss_of(const struct run *run) {
     double miss = 0;
     for (uint32_t i = 0; i < run->expectation_count; i++) {
         const struct run_expectation *judged = &run->expectations[i];
-        if (judged->verdict == VERDICT_INCONCLUSIVE && find_outages(run, judged->expectation) != 0) {
+        const bool lacks_value = judged->verdict == VERDICT_VIOLATED && !judged->has_value; /* too many requests fail */
+        if ((judged->verdict == VERDICT_INCONCLUSIVE || lacks_value) && find_outages(run, judged->expectation) != 0) {
             miss += least;
         } else if (judged->verdict != VERDICT_HOLDS) {
             miss += judged->has_value ? goal_miss(judged->expectation, judged->value) : 1;

@@ -9,6 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+enum { APP, DB }; /* the systems */
+
 static const struct model *const programs[] = {&program_model};
 static const struct model_list models = {.models = programs, .count = 1};
 
@@ -41,7 +43,7 @@ static const struct calm_run cheap = {
     .start_cost = 5000,
     .loaded_cost_per_second = 1000,
     .idle_cost_per_second = 10,
-    .systems = {{.at_start = {[CALL_SYNC] = 8}, .per_second = {[CALL_SYNC] = 20, [CALL_SEND] = 100}}}};
+    .systems = {[DB] = {.at_start = {[CALL_SYNC] = 8}, .per_second = {[CALL_SYNC] = 20, [CALL_SEND] = 100}}}};
 
 static bool is_beyond(enum fault_kind kind) {
     return kind == FAULT_LYING_SYNC || kind == FAULT_FULL_DISK || kind == FAULT_LOSE_DISK || kind == FAULT_DISK_ERROR;
@@ -93,7 +95,7 @@ END_TEST
 START_TEST(restarts_count_towards_the_cost_of_a_run) {
     struct calm_run calm = cheap;
     calm.loaded_cost_per_second = calm.idle_cost_per_second = 0.001;
-    calm.systems[0].start_cost = calm.start_cost;
+    calm.systems[DB].start_cost = calm.start_cost;
     uint32_t most = 0;
     for (uint64_t seed = 1; seed <= 60; seed++) {
         struct scenario *scenario = draw_after(&calm, 1, seed, false);
@@ -133,7 +135,7 @@ START_TEST(faults_wait_only_for_calls_that_occur_and_clients_never_go_down) {
     for (uint64_t seed = 1; seed <= 60; seed++) {
         struct scenario *scenario = draw_after(&cheap, 3, seed, false);
         for (const struct fault_config *it = scenario->faults; it < scenario->faults + scenario->fault_count; it++) {
-            const bool is_on_client = it->targets.count > 0 && it->targets.members[0].system == 1;
+            const bool is_on_client = it->targets.count > 0 && it->targets.members[0].system == APP;
             ck_assert(!is_on_client || it->kind == FAULT_PAUSE);
             paused_clients += is_on_client;
             aimed[it->on.call] += it->on.is_call;
@@ -185,8 +187,8 @@ START_TEST(a_short_application_gets_long_outages_and_some_cover_a_full_hour) {
     uint32_t long_ones = 0, at_full_hour = 0;
     for (uint64_t seed = 1; seed <= 60; seed++) {
         struct scenario *scenario = draw_application("", seed);
-        const sim_time *offsets = scenario->systems[1].clock_offsets, time_of_day = offsets != NULL ? offsets[0] : 0;
-        ck_assert_int_eq(scenario->systems[0].clock_offsets[0], time_of_day - 7 * SIM_MICROSECOND);
+        const sim_time *offsets = scenario->systems[APP].clock_offsets, time_of_day = offsets != NULL ? offsets[0] : 0;
+        ck_assert_int_eq(scenario->systems[DB].clock_offsets[0], time_of_day - 7 * SIM_MICROSECOND);
         for (const struct fault_config *it = scenario->faults; it < scenario->faults + scenario->fault_count; it++) {
             if (it->length != SIM_NEVER && it->length >= 30 * SIM_SECOND) {
                 ck_assert_int_ge(scenario->duration - end_of(it), it->length);

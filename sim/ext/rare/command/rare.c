@@ -458,6 +458,7 @@ const struct command command_rare = {
              "  spacelike rare one.json two.json --out nines.json\n"
              "  spacelike view nines.json --chart pareto --metric cost.per_hour \\\n"
              "      --metric nines --png nines.png\n",
+    .short_help = {.options = "--seeds --set --design --jobs --json --queue --plain --out"},
     .operands = {.least = 1,
                  .most = MOST_DESIGNS,
                  .missing = "the path of a scenario",
