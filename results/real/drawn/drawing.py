@@ -56,7 +56,7 @@ def draw_scenario(draw: random.Random, product: str, kind: str) -> Json:
         system.update(nodes=3, params={"snapshot_every": 200})
         workloads["bulk"] = {**load, "arrivals": {"uniform": "800/s"}, "mix": {"write": 1}, "keys": {"uniform": {"count": 5000}},
                              "from": f"{FAULT_AT}s", "until": f"{FAULT_AT + 7}s"}
-    return {"seed": draw.randrange(1, 1000), "duration": f"{FAULT_AT + length + RECOVERY}s",
+    return {"machine": "ideal", "seed": draw.randrange(1, 1000), "duration": f"{FAULT_AT + length + RECOVERY}s",
             "systems": {"db": system}, "workloads": workloads, "faults": faults}
 
 

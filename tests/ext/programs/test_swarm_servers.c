@@ -170,7 +170,7 @@ static struct scenario *draw_application(const char *more, uint64_t seed) {
     text_add(&text,
              "{\"defaults\": \"textbook\", \"duration\": \"10s\", %s \"systems\": {"
              "\"db\": {\"model\": \"program\", \"params\": {\"role\": \"server\"}, \"clock\": {\"offset\": \"-7us\"}},"
-             "\"load\": {\"model\": \"program\", \"params\": {\"role\": \"test\"}}},"
+             "\"app\": {\"model\": \"program\", \"params\": {\"role\": \"test\"}}},"
              "\"faults\": [{\"name\": \"own\", \"at\": \"2s\", \"for\": \"1s\", \"full-disk\": \"db\"}]}",
              more);
     const struct swarm_options options = {
@@ -245,7 +245,7 @@ START_TEST(outages_have_each_length_moment_and_second_fault) {
 END_TEST
 
 START_TEST(some_seeds_strike_the_last_request) {
-    const char *load = "\"workload\": {\"kind\": \"set\", \"target\": \"load\", \"arrivals\": {\"poisson\": \"9/s\"}, "
+    const char *load = "\"workload\": {\"kind\": \"set\", \"target\": \"app\", \"arrivals\": {\"poisson\": \"9/s\"}, "
                        "\"until\": \"3s\"},";
     uint32_t count = 0;
     for (uint64_t seed = 1; seed <= 35; seed++) {
