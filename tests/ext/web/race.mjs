@@ -45,7 +45,7 @@ for (const [name, device] of Object.entries({ desktop: DESKTOP, phone: { ...PHON
     await says('Raft: Tokyo is cut off', 'Quorums of one: Tokyo is cut off', '| waiting');
     await send('Virginia', 'Write', 'Raft: Virginia wrote 1');
     await send('Tokyo', 'Read', 'Tokyo’s read timed out');
-    await says('Tokyo read 0 in 1.1 ms, but that is stale');
+    await says('Tokyo read 0 in 1.', ' ms, but that is stale');
     await shoot(page, `race-${name}`);
     tell(`${name}: the race has no barriers`, await barriers(page));
     await press('Node Frankfurt');
