@@ -267,7 +267,10 @@ static struct phrase waiting_words(const struct run *run, struct interval outage
     if (leader != NODE_NONE && (lost >> leader & 1) != 0 && !only_controls) {
         const char *state = (first.down >> leader & 1) != 0 ? "down or paused" : "cut off";
         const struct phrase words = phrase_of("the leader is %s, and can be replaced", state);
-        return election != NULL ? timeout_words(&first, words.text, election->parameter) : (struct phrase){""};
+        /* If a successor leads for most of the outage, the wait for it is not the cause. */
+        const bool is_replaced = find_last_leader(run, first.system, outage.from + half) != leader;
+        return election != NULL && !is_replaced ? timeout_words(&first, words.text, election->parameter)
+                                                : (struct phrase){""};
     }
     for (size_t i = 0; i < sizeof waits / sizeof waits[0] && lost != 0; i++) {
         const sim_time timeout = traits_apply(&traits, waits[i].when) ? traits_integer(system, waits[i].timeout) : 0;

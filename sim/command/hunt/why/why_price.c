@@ -228,9 +228,10 @@ struct remarks prices_remarks(const struct prices *prices, const struct cure_sea
                        phrase_of("Its first election takes longer too, so the faults of its runs come %s later",
                                  phrase_time(tried->change.delay).text));
     }
-    if (search->goal.finding.kind == FINDING_STALE_READS && !curable_is_guaranteed(after, check_find("linearizable"))) {
+    const bool is_fresh = curable_is_guaranteed(after, check_find("linearizable")) || quorums_always_overlap(after);
+    if (search->goal.finding.kind == FINDING_STALE_READS && !is_fresh) {
         why_add_remark(&remarks,
-                       phrase_of("The model does not guarantee linearizable, so other faults may make reads stale"));
+                       phrase_of("These settings do not guarantee fresh reads, so other faults may make reads stale"));
     }
     if (tried->judgement.effect == CHANGE_HELPS) {
         add_drawback(&remarks, search, tried);
