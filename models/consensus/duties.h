@@ -26,7 +26,7 @@ extern const char *const duties_stale_choices[], *const duties_stale_meanings[];
         {DUTY_PARAMETER(params, stale_reads, PARAM_CHOICE, "\"off\""), .choices = duties_stale_choices,                \
          .choice_meanings = duties_stale_meanings, .meaning = "Whether replicas answer reads with old values."},       \
         {DUTY_PARAMETER(params, staleness_bound, PARAM_DURATION, "\"500ms\""), .low = 0.001, .high = 3600,             \
-         .meaning = "With bounded: greatest age of the state that a replica reads."},                                  \
+         .meaning = "With stale_reads bounded: greatest age of the state that a replica reads."},                      \
     {                                                                                                                  \
         DUTY_PARAMETER(params, witnesses, PARAM_NODES, "[]"),                                                          \
             .meaning = "Regions or nodes that keep the log and vote, but serve no client and never stay leader."       \

@@ -59,7 +59,7 @@ const struct parameter leader_parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct leader_params, reads, "leader", read_choices, read_meanings,
                            "Nodes that answer reads."),
     SPACELIKE_PARAM_DURATION(struct leader_params, staleness_bound, "500ms", 0.001, 3600,
-                             "With bounded: greatest age of the state that a follower reads."),
+                             "With reads bounded: greatest age of the state that a follower reads."),
     SPACELIKE_PARAM_CHOICE(struct leader_params, failover, "quorum", failover_choices, failover_meanings,
                            "How a follower becomes leader when the leader has failed."),
     SPACELIKE_PARAM_DURATION_RANGE(

@@ -165,7 +165,7 @@ const char *lg_advise(const void *given, size_t nodes) {
     const struct lg_params *params = given;
     (void)nodes;
     return params->broker_timeout < SIM_SECOND
-               ? "timeouts suit runs of a minute: a failed broker is noticed at once, where Kafka's defaults take 9 s"
+               ? "these short timeouts detect a failed broker at once; with Kafka's defaults, that takes 9 s"
                : NULL;
 }
 

@@ -48,7 +48,7 @@ void px_tell_campaign(const struct node *node, const struct paxos *px, const cha
 
 void px_tell_timeout(const struct node *node, const struct paxos *px) {
     if (px->role == PX_CANDIDATE) {
-        px_tell_campaign(node, px, "its last try has got too few");
+        px_tell_campaign(node, px, "its last attempt got too few");
     } else if (px->leader != NODE_NONE && px->has_heard_leader && px->leader != node_self(node)) {
         px_tell_campaign(node, px, "it has heard from no leader for {time}");
     } else {

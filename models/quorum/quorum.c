@@ -259,8 +259,7 @@ static const struct model_metric metrics[] = {
     {NULL, NULL},
 };
 static const struct metric_story stories[] = {
-    {QUORUM_METRIC_HINTS,
-     "{system} keeps {count} write{s} for nodes that do not reply (those of one key can share a hint)"},
+    {QUORUM_METRIC_HINTS, "{system} keeps {count} write{s} as hints for replicas that do not reply"},
     {QUORUM_METRIC_HINTS_DELIVERED, "{system} replays {count} hint{s}: the writes that nodes have missed"},
     {QUORUM_METRIC_HINTS_DROPPED, "{system} drops {count} hint{s} beyond its limits"},
     {QUORUM_METRIC_MEMBERS, "the ring has {} nodes now"},

@@ -29,7 +29,7 @@ void rf_tell_timeout(const struct node *node, const struct raft *raft) {
     struct deed deed = campaign_of(raft, rf_pre_votes(node) ? RF_PRE_VOTE : RF_VOTE);
     const char *why = "its timer has run out, and it knows no leader";
     if (raft->role != RF_FOLLOWER) {
-        why = "its last try has brought no leader";
+        why = "its last attempt elected no leader";
     } else if (raft->leader != NODE_NONE && raft->leader != node_self(node)) {
         why = "it has not heard from {others} for {time}";
         deed.others = bit_of(node, raft->leader);

@@ -618,7 +618,9 @@ static struct phrase reload_words(const struct scenario *scenario, const struct 
 void simulated_list_facts(const struct scenario *scenario, struct design_facts *facts) {
     cJSON *written = cJSON_Parse(scenario->designs.written);
     const struct subject target = subject_of(scenario, written, target_of(scenario));
-    facts->of[FACT_OF_NODES] = nodes_words(&target);
+    const struct phrase nodes = nodes_words(&target);
+    facts->of[FACT_OF_NODES] =
+        scenario->system_count > 1 ? phrase_of("%s: %s", target.system->name, nodes.text) : nodes;
     facts->of[FACT_OF_LEADER] = leader_words(&target);
     facts->of[FACT_OF_OTHER_SYSTEMS] = others_words(scenario, written);
     list_parameters(&target, facts);

@@ -509,7 +509,7 @@ const struct check built_in_checks[] = {
      OF_MESSAGES},
     {.name = "timelines",
      .met = "followers see every post once, in order",
-     .missed = "{} {page shows|pages show} the wrong posts",
+     .missed = "{} {page has|pages have} missing, repeated or misplaced posts",
      .chance = "page that was loaded after a post",
      .meaning = "Users see every post of the authors they follow exactly once, newest first, and nothing else",
      .judge = judge_timelines,

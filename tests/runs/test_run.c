@@ -245,14 +245,14 @@ START_TEST(the_story_tells_phases_faults_and_leaders) {
     const struct phrase expected[] = {
         phrase_of("store/%u is elected leader of term %llu, because store/", first->leader + 1,
                   (unsigned long long)first->term),
-        phrase_of("busy begins: 2 times the load"),
-        phrase_of("busy ends"),
+        phrase_of("the phase \"busy\" begins: 2 times the load"),
+        phrase_of("the phase \"busy\" ends"),
         phrase_of("kill: crashes store/%u", first->leader + 1),
         phrase_of("store/%u asks for pre-votes for term %llu, because it has not heard from store/%u for ",
                   second->leader + 1, (unsigned long long)second->term, first->leader + 1),
         phrase_of("store/%u is elected leader of term %llu, because store/", second->leader + 1,
                   (unsigned long long)second->term),
-        phrase_of("kill ends")};
+        phrase_of("the fault \"kill\" ends")};
     uint32_t count = 0;
     for (const struct story_line *it = story.lines; it < story.lines + story.count; it++) {
         if (it->rank < STORY_STEP) {

@@ -131,9 +131,9 @@ bool zb_claim_stands(const struct claim *claim, const void *given, size_t nodes)
 const char *zb_advise(const void *given, size_t nodes) {
     const struct zb_params *params = given;
     (void)nodes;
-    return params->sync_limit < SIM_SECOND ? "timeouts suit runs of a minute: a failed leader is noticed at once, "
-                                             "where ZooKeeper's defaults take 10 s"
-                                           : NULL;
+    return params->sync_limit < SIM_SECOND
+               ? "these short timeouts detect a failed leader at once; with ZooKeeper's defaults, that takes 10 s"
+               : NULL;
 }
 
 struct quorum_rule zb_quorum_rule(const void *given, size_t nodes) {

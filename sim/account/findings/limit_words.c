@@ -175,7 +175,7 @@ struct finding_limit limit_describe(const struct limit_setting *setting, const s
                                     int64_t helping) {
     struct finding_limit limit = {
         .is_of_clients = hits->kind == HIT_BY_CLIENT, .owner = hits->owner, .helping = helping};
-    struct phrase need = phrase_of(setting->unit == UNIT_SECONDS ? "longer" : "more");
+    struct phrase need = phrase_of(setting->unit == UNIT_SECONDS ? "more time" : "more");
     if (hits->needed > 0) {
         need = phrase_of("about %s", amount_words(setting->unit, hits->needed).text);
     }

@@ -99,7 +99,7 @@ static void add_points_of_feed(struct findings *findings, const struct scenario 
         const struct phrase subject = phrase_of("all %s depend on %s", it->stops_reads ? "clients" : "posts",
                                                 region_place(&scenario->network, it->place));
         findings_add_detail(findings, FINDING_SINGLE_POINT, subject.text,
-                            phrase_of("%s cannot do without it", it->system->name));
+                            phrase_of("\"%s\" cannot work without its nodes there", it->system->name));
     }
 }
 
@@ -112,7 +112,7 @@ static void add_points_of_store(struct findings *findings, const struct scenario
         points->is_out_of_reach
             ? phrase_of("the routes and retries of the callers reach no other node of %s that can serve",
                         points->system->name)
-            : phrase_of("the system %s would have too few nodes left", points->system->name));
+            : phrase_of("\"%s\" would have too few nodes left", points->system->name));
 }
 
 static void add_single_points(struct findings *findings, const struct scenario *scenario, uint32_t target) {

@@ -35,8 +35,8 @@ static struct phrase core_work_words(const struct run *run, const struct system_
     if (all == 0) {
         return phrase_of("%s", "");
     }
-    return phrase_of("; %s of the work of %s is for %s", phrase_share((double)sums[most] / (double)all).text,
-                     system->name, names[most]);
+    return phrase_of("; %s of the processor time of \"%s\" goes to %s",
+                     phrase_share((double)sums[most] / (double)all).text, system->name, names[most]);
 }
 
 /* For cores or ports that are only full at times, or in turn. */
@@ -46,10 +46,10 @@ static struct phrase crowding_words(const struct run *run, const struct fullness
         return phrase_of("%s", "");
     }
     if (fullness->crowded_kind == RESOURCE_PORT) {
-        return phrase_of("the outgoing bandwidth of a node of %s is full for about %s of %s", system->name,
+        return phrase_of("a node of \"%s\" uses all its outgoing bandwidth for about %s of %s", system->name,
                          phrase_time(fullness->crowded_time).text, phrase_time(run->ended).text);
     }
-    return phrase_of("the cores of a node of %s are full for about %s of %s%s", system->name,
+    return phrase_of("a node of \"%s\" has all its cores busy for about %s of %s%s", system->name,
                      phrase_time(fullness->crowded_time).text, phrase_time(run->ended).text,
                      core_work_words(run, system).text);
 }

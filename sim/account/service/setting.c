@@ -223,8 +223,9 @@ static struct phrase load_words(const struct choice_setting *setting, const stru
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
         const struct workload_config *workload = &scenario->workloads[i];
         if (workload->arrivals != ARRIVALS_POISSON && workload->arrivals != ARRIVALS_UNIFORM) {
-            return phrase_of("%s", workload->arrivals == ARRIVALS_CLOSED ? "each client waits for its reply"
-                                                                         : "recorded arrivals");
+            return phrase_of("%s", workload->arrivals == ARRIVALS_CLOSED
+                                       ? "each client waits for its reply"
+                                       : "requests at the times that the scenario lists");
         }
         varies = varies || workload->ramp_count > 0;
         rate += workload->rate;
@@ -236,8 +237,9 @@ static struct phrase load_words(const struct choice_setting *setting, const stru
     if (reads <= 0 || setting->nouns[ACCESS_READ].text[0] == '\0') {
         return amount;
     }
-    const struct phrase words =
-        phrase_of("%s, %s %ss", amount.text, phrase_share(reads / rate).text, setting->nouns[ACCESS_READ].text);
+    const char *noun = setting->nouns[ACCESS_READ].text;
+    const struct phrase words = phrase_of("%s, %s %s%ss", amount.text, phrase_share(reads / rate).text,
+                                          strcmp(noun, operation_name(OP_LOAD)) == 0 ? "page " : "", noun);
     if (foreign <= 0) {
         return words;
     }

@@ -63,15 +63,15 @@ struct phrase survival_fatal_words(const struct scenario *scenario, const struct
     return count > MOST_LISTED ? phrase_of("%s or %u more", list.text, count - MOST_LISTED) : list;
 }
 
-/* The only node of a place has the name of that place. */
+/* The only node of a system in a place has the name of that place: "Virginia", or "store in Virginia". */
 static bool is_named_as_fatal_place(const struct scenario *scenario, const struct survival_limit *limit, node_id node) {
-    for (uint32_t place = 0; place < scenario->network.region_count; place++) {
-        if (limit->is_fatal[place] &&
-            strcmp(names_node(scenario, node).text, region_place(&scenario->network, place)) == 0) {
-            return true;
-        }
+    if (!names_by_place(scenario, node)) {
+        return false;
     }
-    return false;
+    const struct system_config *system = scenario_system_of(scenario, node);
+    const uint32_t place = system->regions[node - system->first_node];
+    return limit->is_fatal[place] &&
+           phrase_ends_with(names_node(scenario, node).text, region_place(&scenario->network, place));
 }
 
 static struct phrase limit_words(const struct scenario *scenario, const struct survival *survival, enum access access) {

@@ -76,7 +76,7 @@ struct option_row {
 #define ROW_DESIGN ROW_DESIGN_OR("the first")
 #define ROW_CASE                                                                                                       \
     .name = "--case", .type = OPTION_TEXT, .value = "NAME",                                                            \
-    .help = "a scenario that the requirements derive: healthy, as-written, load-3x, lose-us-east-1"
+    .help = "run the test of one requirement, such as load-3x or lose-us-east-1; or healthy, or as-written"
 #define ROW_ANY_JOBS                                                                                                   \
     .name = "--jobs", .type = OPTION_NUMBER, .value = "N", .help = "worker processes", .otherwise = "one per core"
 #define ROW_JOBS ROW_ANY_JOBS, .most = MOST_WORKERS

@@ -161,9 +161,10 @@ static void print_end(const struct scenario *scenario, const struct gameday *day
     } else if (!has_tried(day)) {
         printf("No fault could have broken it");
     } else if (least == UINT32_MAX) {
-        printf("%s: every combination of up to %u of the %u faults was tried",
-               day->whole.broken > 0 ? "No combination breaks it" : "Nothing breaks it", day->tried,
-               gameday_fault_count(scenario));
+        const uint32_t faults = gameday_fault_count(scenario);
+        printf("%s: %s was tried", day->whole.broken > 0 ? "No combination breaks it" : "Nothing breaks it",
+               faults == 1 ? "the only fault"
+                           : phrase_of("every combination of up to %u of the %u faults", day->tried, faults).text);
     } else if (least == 1) {
         printf("One fault is enough. A larger combination is listed only if no part of it breaks the system");
     } else {
@@ -180,7 +181,8 @@ static void print_end(const struct scenario *scenario, const struct gameday *day
         printf("In %u of the %u combinations, something was not checked.\n", open, day->count - 1);
     }
     if (broken == NULL && harmful > 0 && count_undecided(day) == 0) {
-        printf("But in %u of them, requests fail or writes are lost, and no expectation forbids that.\n", harmful);
+        printf("But %s, requests fail or writes are lost, and no expectation forbids that.\n",
+               day->count == 2 ? "with that fault" : phrase_of("in %u of them", harmful).text);
     }
     if (day->whole.broken > 0) {
         printf("All faults together, at the scenario's own times, do break it: `spacelike shrink` finds the faults "
@@ -459,30 +461,33 @@ const struct command command_gameday = {
     .group = COMMANDS_BUGS,
     .arguments = "SCENARIO [options]",
     .summary = "find out which faults a system survives, alone and together",
-    .about = "First it checks the steady state: without faults, everything that the scenario\n"
-             "expects has to hold. Then each fault happens alone, then every pair, and then\n"
-             "every triple if nothing has broken the system yet. A combination is skipped if\n"
-             "part of it already breaks the system, so those listed are minimal. The faults of\n"
-             "a combination start together: at the time of the scenario's first fault, or\n"
-             "after a tenth of the run if none has a fixed time. A random fault lasts for its\n"
-             "mean duration. If no combination breaks the system, the scenario runs unchanged.\n"
+    .about = "First, gameday checks that all expectations hold without faults. Then it injects\n"
+             "each fault alone, and every pair. If nothing has broken the system yet, it tries\n"
+             "every triple, and finally all faults as the scenario states them. It skips a\n"
+             "combination if a subset already breaks the system.\n"
              "\n"
-             "If the scenario expects a violation, that violation counts as the failure, and\n"
-             "faults keep their own times. Expectations of metrics and faults are ignored\n"
-             "then.\n"
+             "The faults of a combination start together, at the time of the scenario's first\n"
+             "fault. If no fault has a fixed time, they start after a tenth of the run. A\n"
+             "random fault lasts for its mean duration.\n"
              "\n"
-             "If a scenario has no faults, as after spacelike learn, gameday adds some: for\n"
-             "10 s, each system loses a node, sends messages late, or is slow or paused. A\n"
-             "minute later, operations have to succeed again. If they do not, that is a\n"
-             "collapse, and gameday writes a scenario file that reproduces it. The scenario's\n"
-             "own expectations are not judged then, but its findings without faults are.\n"
+             "If the scenario expects a violation, gameday looks for the faults that cause it.\n"
+             "The faults then keep their own times, and expectations about metrics or faults\n"
+             "are ignored.\n"
              "\n"
-             "If the scenario has guesses, gameday tries their ranges, and says which values\n"
-             "change the verdict.\n",
-    .notes = "Exit status: 0 if nothing breaks the system, 1 if something does, 3 if no fault\n"
-             "could have broken it, if some run has no verdict, or if it survives only with\n"
-             "some values of a guess.\n"
-             "With --partitions: 1 if safety breaks, or if a fully connected quorum stops.\n"
+             "If a scenario has no faults, as after spacelike learn, gameday injects its own\n"
+             "for 10 s: a crashed node, delayed messages, or a slow or paused system. If\n"
+             "requests still fail a minute later, gameday reports a collapse, and saves a\n"
+             "scenario that reproduces it. In this mode, it ignores \"expect\", but reports\n"
+             "problems of the run without faults.\n"
+             "\n"
+             "If the scenario marks uncertain values as guesses, gameday varies each within\n"
+             "its range, and says which values change the verdict.\n",
+    .notes = "Exit status:\n"
+             "  0  nothing breaks the system\n"
+             "  1  something does. With --partitions: safety breaks, or a fully connected\n"
+             "     quorum stops serving\n"
+             "  3  no fault could have broken it, a run is inconclusive, or a guessed value\n"
+             "     decides the verdict\n"
              "\n"
              "example:\n"
              "  spacelike gameday scenarios/availability/game-day.json\n",

@@ -88,7 +88,7 @@ static void print_result(const struct scenario *scenario, const struct invocatio
     printf("  %" PRIu64 " runs%s\n", result->runs,
            !result->ran_out || is_stopped ? ""
            : is_late                      ? ", then the time was up; shrinking the result again may make it smaller"
-                                          : ", which is the limit; a higher --runs may shrink the scenario further");
+                     : ", then the limit ended the search; a higher --runs may shrink the scenario further");
     if (result->sets_tried == 1) {
         printf("  without its fault, it does not fail like this\n");
     } else if (result->sets_tried > 1) {
@@ -230,7 +230,11 @@ static const struct option_row rows[] = {
                   "NAME.small-2.json if that name is taken",
      .help = "output file; a script if its name ends with .steps"},
     {ROW_REPLACE, .needs = "--out"},
-    {.name = "--runs", .type = OPTION_NUMBER, .value = "N", .usual = "10000", .help = "maximum number of runs"},
+    {.name = "--runs",
+     .type = OPTION_NUMBER,
+     .value = "N",
+     .usual = "10000",
+     .help = "try no further change after this many runs"},
     {ROW_FOR, .least = 1, .otherwise = "none; with --program, 4min", .help = "time limit"},
     {0},
 };
@@ -241,19 +245,23 @@ const struct command command_shrink = {
     .arguments = "SCENARIO [options]",
     .summary = "reduce a failing scenario to a small one that fails the same way",
     .about = "Takes a scenario that fails, and replaces its random and repeating faults by\n"
-             "single ones, at fixed times on named nodes. Then it removes everything that\n"
-             "the failure does not need: faults, operations, clients, nodes and parameters. It\n"
-             "also makes distributions constant and rounds times. The failure stays the same:\n"
-             "the same violated check, or the same expectation. If few faults remain, every\n"
-             "smaller set of them is tried too, and the output says so. If the scenario\n"
-             "expects a violation, that violation counts as the failure. The result is written\n"
-             "to a file, and its story is printed.\n"
+             "single ones, at fixed times on named nodes. Then it removes everything that the\n"
+             "failure does not need: faults, operations, clients, nodes and parameters. It\n"
+             "also makes distributions constant and rounds times. The smaller scenario always\n"
+             "violates the same check or expectation. If few faults remain, shrink also tries\n"
+             "every subset of them. If the scenario expects a violation, shrink preserves that\n"
+             "violation. It saves the smaller scenario, and prints the events that lead to the\n"
+             "failure.\n"
              "\n"
              "With --out NAME.steps, it replays the run as single steps, removes those that\n"
-             "the violation does not need, and writes a script. Ten replays count as one run.\n"
-             "If the failure depends on times, it says so, and exits with 3.\n",
-    .notes = "Exit status: 1 if the scenario fails, and so does the result; 0 if it does not\n"
-             "fail; 3 if its run is inconclusive; 4 if the run has too little memory.\n"
+             "the violation does not need, and writes a script. For --runs, ten replays count\n"
+             "as one run. If the failure depends on timing, not just on the order of steps,\n"
+             "shrink exits with 3.\n",
+    .notes = "Exit status:\n"
+             "  0  the scenario does not fail, so there is nothing to shrink\n"
+             "  1  the scenario fails, and was shrunk\n"
+             "  3  its run is inconclusive\n"
+             "  4  its run has too little memory\n"
              "\n"
              "examples:\n"
              "  spacelike shrink scenarios/raft/vote-not-durable.json --out small.json\n"

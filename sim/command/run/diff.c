@@ -192,9 +192,9 @@ const struct command command_diff = {
     .summary = "find where two runs first differ, and which metrics changed",
     .about = "Runs two scenarios side by side, event by event, until they differ. Options that\n"
              "end in -b belong to the second run, the others to the first. With one scenario,\n"
-             "both runs use that scenario. With one scenario and no -b option, the run is\n"
-             "compared with the decisions that spacelike hunt saved next to the file. The\n"
-             "first difference then shows why a saved failure no longer happens.\n",
+             "both runs use that scenario. To learn why a failure that a hunt saved no longer\n"
+             "happens, give only its file. diff then compares today's run with the random\n"
+             "decisions in FILE.decisions.\n",
     .notes = "Exit status: 0 if nothing differs, 1 if something does.\n"
              "\n"
              "examples:\n"

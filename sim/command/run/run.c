@@ -680,7 +680,7 @@ static const struct option_row rows[] = {
      .repeats = true,
      .allows = "--seed --set --design --verbose --tie-salt --checker-steps --program",
      .help = "print each step instead of the report: " TRANSCRIPT_FORMS
-             ". Those of one kind add up, and different kinds narrow it"},
+             ". A step must match one filter of each kind that you give"},
     {ROW_OUT_FOLDER, .heading = "Files",
      .help = "write summary.json, ops.csv, series.csv, attempts.csv, the scenario and its timeline there; for feeds "
              "also pages.csv; for workloads "
@@ -732,10 +732,10 @@ const struct command command_run = {
     .arguments = "SCENARIO [options]",
     .summary = "run one scenario; report what happened and which checks held",
     .about = "Runs a scenario. The report shows what the clients of each region got, what\n"
-             "happened, the checks and the findings. It ends with the verdict. If an\n"
-             "expectation could fail by chance and no seed is stated, it tries up to 20 seeds,\n"
-             "and reports the first that fails.\n"
-             "For a script (NAME.steps), it shows each step, and the checks.\n",
+             "happened, the checks and the findings. It ends with the verdict. If another seed\n"
+             "might violate an expectation, run tries up to 20 seeds, and reports the first\n"
+             "that fails. Give --seed to run only one. For a script (NAME.steps), it shows\n"
+             "each step, and the checks.\n",
     .notes = "examples:\n"
              "  spacelike run scenarios/raft/leader-partition.json\n"
              "  spacelike run scenarios/raft/leader-partition.json --seed 7 \\\n"

@@ -860,7 +860,7 @@ static const struct option_row rows[] = {
      .type = OPTION_SHARE,
      .value = "SHARE",
      .needs = "check",
-     .help = "use this band instead of 10%; that of shares changes in proportion"},
+     .help = "the tolerance, instead of 10%; the tolerance of success rates scales with it"},
     {ROW_METRIC, .help = "compare this metric, in all windows, instead of the usual ones; save needs it too if runs "
                          "count it only on request"},
     {ROW_FILE("--from", PATH_INPUT), .help = "start with this scenario"},
@@ -877,19 +877,23 @@ const struct command command_baseline = {
     .arguments = "save|check PATH... --file FILE [options]",
     .summary = "save the metrics of scenarios, and find what has changed since",
     .about = "save runs the scenarios under the paths with a few seeds and writes all their\n"
-             "metrics to FILE. check runs them again and compares. If scenario, version and\n"
-             "commit are the same, all values have to be identical. Otherwise, check\n"
-             "compares what clients notice, in each period and region, the stops, the time\n"
-             "without a leader, and the messages for each operation. A new warning in most\n"
-             "runs is worse. A metric counts as changed if its mean moved by more than the\n"
-             "band, and by more than random variation explains; in doubt, check runs more\n"
-             "seeds. The band is 10% of the value. For a share, it is half of the part that\n"
-             "fails, but from 0.01 to 1 percentage point.\n",
-    .notes = "Exit status: 1 if a metric is worse, differs or is missing, if a guarantee is\n"
-             "lost or has a further condition, or if a PACELC label changed; 3 if the baseline\n"
-             "lacks a scenario, or a scenario, design, expectation, fault or region is gone;\n"
-             "4 if a run crashed. Improvements are listed, but do not count. save skips a\n"
-             "scenario if one of its runs crashes.\n"
+             "metrics to FILE. check runs them again and compares. If neither the scenario nor\n"
+             "Spacelike has changed, all values must be identical. Otherwise, check compares\n"
+             "each region's latencies and failures, normally and during each fault. It also\n"
+             "compares outages, the time without a leader, and the messages per operation. A\n"
+             "new warning in most runs is a regression too.\n"
+             "\n"
+             "A metric has changed if its mean moved by more than chance explains, and by more\n"
+             "than a tolerance (--band) of 10%. If that is unclear, check runs more seeds. For\n"
+             "a success rate, the tolerance is half of the failure rate: 99.8% may fall to\n"
+             "99.7%. This tolerance is at least 0.01 and at most 1 percentage point.\n",
+    .notes = "Exit status:\n"
+             "  0  nothing is worse; improvements are listed\n"
+             "  1  a metric is worse, missing, or not identical when it must be; a guarantee\n"
+             "     is weaker; or a PACELC label changed\n"
+             "  3  a scenario is new, or a scenario, design, expectation, fault or region is\n"
+             "     gone\n"
+             "  4  a run crashed; save skips its scenario\n"
              "\n"
              "examples:\n"
              "  spacelike baseline save scenarios/raft --file raft.baseline\n"

@@ -100,8 +100,8 @@ const struct command command_merge = {
              "Copies the runs of all DB files into FILE, and creates it if necessary. The\n"
              "result has the same rows as a sweep that was not split. It is an error if the\n"
              "files differ in scenario, version, grid or settings, or if equal runs have\n"
-             "different results. Lists the runs that the sweep should have and no file\n"
-             "contains; the exit status is then 3.\n",
+             "different results. If runs of the sweep are missing from all files, merge lists\n"
+             "them, and exits with 3.\n",
     .notes = "examples:\n"
              "  spacelike sweep scenarios/raft/leader-crash.json --seeds 1-20 --shard 1/2 \\\n"
              "      --db one.db\n"

@@ -224,10 +224,9 @@ const struct command command_sweep = {
     .arguments = "SCENARIO [options]",
     .summary = "run a scenario over many seeds and parameter values, on all cores",
     .about = "Runs the scenario with every seed at every point of a parameter grid, in worker\n"
-             "processes. For each point, it prints the means over the seeds with 95%\n"
-             "intervals (Student's t), the quantiles over the seeds, the share of the runs in\n"
-             "which each check held (Wilson's interval), and the commands that repeat failed\n"
-             "runs.\n",
+             "processes. For each point, it prints each metric's mean and quantiles over the\n"
+             "seeds, with a 95% interval (Student's t). It also prints how often each check\n"
+             "held (with Wilson's interval), and the commands that repeat failed runs.\n",
     .notes = "Exit status: 1 if an invariant or expectation was violated in any run, 4 if a\n"
              "run crashed; the sweep continues in both cases.\n"
              "\n"

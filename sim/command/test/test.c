@@ -778,17 +778,18 @@ const struct command command_test = {
     .arguments = "PATH... [options]",
     .summary = "run scenarios, and check their expectations",
     .about = "Runs every scenario (.json or .jsonc) and script (.steps) under the paths, and\n"
-             "checks its expectations and what its models claim. If an expectation could fail\n"
-             "by chance and no seed is stated, it tries up to 20 seeds. Other JSON files in\n"
-             "folders are skipped. A terminal gets a summary, and a pipe or a file gets TAP.\n"
-             "The exit status is 0 if everything held, and 3 if nothing ran.\n"
+             "checks its expectations and its models' guarantees. If another seed might\n"
+             "violate an expectation, test tries up to 20 seeds, unless you give seeds. Other\n"
+             "JSON files in folders are skipped. A terminal gets a summary, and a pipe or a\n"
+             "file gets TAP. The exit status is 0 if everything held, and 3 if nothing ran.\n"
              "\n"
-             "A challenge (spacelike practice) passes if its starting design and its traps\n"
-             "fail and its solutions hold, with each of the challenge's own seeds.\n"
+             "A challenge of spacelike practice passes if, with each of its seeds, the\n"
+             "solutions reach the goals, and the starting design and the wrong fixes (\"traps\")\n"
+             "miss them.\n"
              "\n"
-             "With --baseline or --hunt, it does what the job of new --ci does. All steps\n"
-             "share one summary, one exit status and one JUnit file. The paths must then\n"
-             "exist: the scenarios that come with Spacelike do not stand in for them.\n",
+             "--baseline and --hunt add the other two steps of a CI job. All steps share one\n"
+             "summary, one exit status and one JUnit file. With these options, a missing path\n"
+             "is an error, even if a bundled scenario has that name.\n",
     .notes = "On GitHub's runners, failures are marked at their line, and listed in the job's\n"
              "summary.\n"
              "\n"

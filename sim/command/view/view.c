@@ -406,24 +406,23 @@ const struct command command_view = {
     .is_main = true,
     .arguments = "[SCENARIO|LINK|DIR|DB|FILE.json] [--png FILE] [options]",
     .summary = "play a run in a window, or draw charts of runs to a file",
-    .about = "Alone, it opens a window with two designs side by side: write, read, cut the\n"
-             "network, and build a system of your own in its panel.\n"
+    .about = "Without arguments, view opens a window with two designs side by side. There you\n"
+             "can write, read, cut the network, and build your own system.\n"
              "\n"
              "The same window shows the run of a SCENARIO, or a run saved by spacelike run\n"
              "--out DIR. You can play it, zoom, search, follow a message, and inject faults;\n"
              "press ? for all keys. With an output file, it draws a picture instead, and needs\n"
              "no display. It can also draw the results of many runs: of a sweep (DB, written\n"
              "by spacelike sweep --db), or of a comparison (FILE.json, printed by spacelike\n"
-             "compare --json). A scenario with \"designs\" shows their comparison, unless an\n"
-             "option such as --design or --chart asks for one run. The charts pacelc and\n"
-             "fan-out show all designs.\n",
+             "compare --json). If the scenario has \"designs\", view compares them. --design or\n"
+             "--chart shows one design, but the charts pacelc and fan-out always show all.\n",
     .notes = "charts of a run: overview (the usual one), stage, architecture (calls between\n"
              "systems), space-time, timeline, latency, tail, latency-over-time, availability,\n"
              "staleness, elections, load, messages, message-lives (the slowest messages),\n"
              "message-places, fan-out, budget (error budget), pacelc, witness (why the\n"
              "operations are not linearizable), waterfall (where the time of one operation\n"
-             "went). Charts of a saved run are drawn from its files where possible. For other\n"
-             "charts, the run is repeated, and the chart says if its events differ.\n"
+             "went). If a saved run lacks the data for a chart, view repeats the run. The\n"
+             "chart says so if the repeated run differs from the saved one.\n"
              "\n"
              "charts of many runs: sweep (lines over a parameter), heat-map (two parameters),\n"
              "pareto, pacelc, designs, over-seeds\n"

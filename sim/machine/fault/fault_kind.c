@@ -326,7 +326,7 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                        .harm = HARM_CHANCE | HARM_COMMON,
                        .touches = degrade_touches},
     [FAULT_DROP_MESSAGES] = {.name = "drop-messages",
-                             .event = "messages get lost",
+                             .event = "the network drops messages",
                              .meaning = "Drops some messages",
                              .acts_on = FAULT_ON_LINKS,
                              .arguments = drop_arguments,

@@ -48,7 +48,7 @@ void check_scope_add_systems(const struct run *run, struct text *out) {
     uint32_t checked = 0, others = 0;
     for (uint32_t i = 0; scenario->system_count > 1 && i < scenario->system_count; i++) {
         if (has_held_check(run, i) && checked++ < MOST_NAMED) {
-            text_add(out, "%s%s", checked == 1 ? "about " : ", ", scenario->systems[i].name);
+            text_add(out, "%s%s", checked == 1 ? "checked for " : ", ", scenario->systems[i].name);
         }
     }
     if (checked > MOST_NAMED) {
@@ -56,7 +56,7 @@ void check_scope_add_systems(const struct run *run, struct text *out) {
     }
     for (uint32_t i = 0; checked > 0 && i < scenario->system_count; i++) {
         if (workloads_call(scenario->workloads, scenario->workload_count, i) && !has_held_check(run, i)) {
-            text_add(out, "%s%s", others++ == 0 ? ", not " : " or ", scenario->systems[i].name);
+            text_add(out, "%s%s", others++ == 0 ? ", but not for " : " or ", scenario->systems[i].name);
         }
     }
 }

@@ -100,7 +100,7 @@ static const struct {
     [LINE_READS] = {"items read", " ", "for each page"},
     [LINE_WORK] = {"work", ": ", "items for an average request"},
     [LINE_HITS] = {"pages from the cache", "", ""},
-    [LINE_STALE] = {"pages that miss a post", ", ", "and the age of the oldest"},
+    [LINE_STALE] = {"pages that miss a post", ", ", "and the oldest missing post"},
     [LINE_PAGE_TIME] = {"time for a page", ", ", ""},
     [LINE_DELIVERY] = {"time until all can see a post", ", ", "median/max"},
     [LINE_CELEBRITY_POSTS] = {"posts by celebrities", "", ""},

@@ -153,8 +153,8 @@ static struct phrase find_headline(const struct choice *choice) {
         return phrase_of("%s do the same work here", names.text);
     }
     if (winners != best) {
-        return phrase_of("%s did the least work, but %u seed%s cannot tell %s from %s", names.text, runs,
-                         runs == 1 ? "" : "s", is_one ? "it" : "them", feed_names(choice, best & ~winners).text);
+        return phrase_of("%s did the least work, but with %u seed%s, %s lead over %s may be chance", names.text, runs,
+                         runs == 1 ? "" : "s", is_one ? "its" : "their", feed_names(choice, best & ~winners).text);
     }
     const uint32_t idlest = find_least(choice, UINT64_MAX, LINE_WORK);
     if (find_equals(choice, winners, idlest) == 0) {
@@ -348,14 +348,14 @@ struct phrase feed_strip_method(const struct choice *choice) {
 void feed_strip_add_words(const struct choice *choice, struct text *out) {
     const struct feed_strip strip = feed_strip_of(choice);
     for (uint32_t i = 0; i < strip.count; i++) {
-        text_add(out, "%s%s %s%s", i == 0 ? "Fewest items: " : "; ",
+        text_add(out, "%s%s %s%s", i == 0 ? "Fewest reads and writes: " : "; ",
                  feed_names(choice, strip.stretches[i].designs).text, feed_stretch_words(&strip, i).text,
-                 i == 0 ? " loads for a post" : "");
+                 i == 0 ? " page loads for each post" : "");
     }
     if (strip.count > 0) {
         text_add(out, " (%s).", feed_strip_method(choice).text);
     }
     if (strip.count > 0 && !isnan(strip.own)) {
-        text_add(out, " Your users: %s.", phrase_count(strip.own).text);
+        text_add(out, " Your users load %s pages for each post.", phrase_count(strip.own).text);
     }
 }

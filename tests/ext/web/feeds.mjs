@@ -17,7 +17,7 @@ for (const [name, device] of Object.entries({ desktop: DESKTOP, phone: { ...PHON
     tell(`${name}: the buttons act, it fits, and has no barriers`, [...await cutOrCovered(page), ...await barriers(page)]);
     if (name === 'desktop') {
         await press('Raise “loads for a post”');
-        await says('Your users: 5.');
+        await says('Your users load 5 pages for each post.');
         await press('Cut off Ireland');
         await says('while Ireland');
         await press('More clients in Ireland');

@@ -236,7 +236,8 @@ START_TEST(the_words_follow_from_the_figures) {
     ck_assert_str_eq(feed_headline(choice).text, "No design can be recommended, because no celebrity has posted");
     choice->rows[2].feed.celebrities = 0;
     choice->rows[1].work_noise = choice->rows[2].work_noise = 30;
-    ck_assert_str_eq(feed_headline(choice).text, "Hybrid did the least work, but 20 seeds cannot tell it from pull");
+    ck_assert_str_eq(feed_headline(choice).text,
+                     "Hybrid did the least work, but with 20 seeds, its lead over pull may be chance");
     choice->rows[1].work_noise = 0;
     choice->rows[2].fan_out.is_slowest_late = true;
     ck_assert_str_eq(feed_headline(choice).text, "Hybrid has not finished its work, so pull does the least work here");

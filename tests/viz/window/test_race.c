@@ -303,7 +303,7 @@ START_TEST(the_usual_race_offers_feeds) {
     struct user *user = open_race(usual_scenario);
     choose(user, "Choose first design", "Race feeds");
     ck_assert(user_sees(user, everywhere, "Timelines written"));
-    expect_said(user, "Hybrid did the least work, but 1 seed cannot tell it from push");
+    expect_said(user, "Hybrid did the least work, but with 1 seed, its lead over push may be chance");
     press(user, "Nodes");
     expect_said(user, "push: ");
     expect_said(user, "pull: ");

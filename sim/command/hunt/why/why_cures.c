@@ -223,7 +223,7 @@ static void print_last_line(const struct answer *answer) {
         rest = phrase_of("%s so far", rest.text);
     }
     if (search->untried > 0) {
-        rest = phrase_of("%s · the likeliest %u of %u changes tried", rest.text, search->tried,
+        rest = phrase_of("%s · tried the %u most promising of %u changes", rest.text, search->tried,
                          search->tried + search->untried);
     } else if (search->tried > 0) {
         rest = phrase_of("%s · %u changes tried", rest.text, search->tried);

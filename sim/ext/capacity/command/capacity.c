@@ -103,8 +103,8 @@ static void add_point(const struct study *study, uint64_t point, struct text *ou
 
 static void print_resources(const struct capacity *capacity) {
     struct table table = {.align = "lr"};
-    table_cell(&table, "at %s, seed %" PRIu64, load_word(capacity, capacity->held).text, capacity->seed);
-    table_cell(&table, "busy");
+    table_cell(&table, "resource (seed %" PRIu64 ")", capacity->seed);
+    table_cell(&table, "busy at %s", load_word(capacity, capacity->held).text);
     table_cell(&table, "full at about");
     table_end_row(&table);
     for (uint32_t i = 0; i < capacity->fullness.count && i < MOST_SHOWN; i++) {
@@ -636,7 +636,8 @@ static const struct option_row rows[] = {
     {.name = "--load",
      .type = OPTION_TEXT,
      .value = "RATE",
-     .help = "the load that has to hold: 5000/s, or a number of closed clients. Stops at the first value that takes it",
+     .help = "the required load: 5000/s, or a number of closed-loop clients. --vary stops at the first value that "
+             "carries it",
      .otherwise = "with --vary, the scenario's own load, without stopping"},
     {ROW_RESULT("--png", result_png),
      .help = "draw latency and failures against the load, or a bar for each design or value"},
@@ -652,16 +653,18 @@ const struct command command_capacity = {
     .group = COMMANDS_COMPARE,
     .arguments = "SCENARIO [options]",
     .summary = "find the highest load that a design takes, and what is full then",
-    .about = "Raises and lowers the load until it finds the highest at which the scenario's\n"
-             "expectations hold and no backlog grows, with 19 of 20 seeds. Says what is full\n"
-             "at that load (cores, threads, a pool, a disk, a network port, a partition), and\n"
-             "what would be full next. The rates of several workloads keep their proportions;\n"
-             "faults stay as they are. If the scenario has guesses, it says which of their\n"
-             "values change the capacity by 10%, or decide whether --load holds. It also\n"
-             "compares designs.\n",
-    .notes = "Exit status 1 if no load holds, or if --load is not within the capacity; 3 if\n"
-             "--load holds only with some values of a guess, or if the clients send no request\n"
-             "after the warm-up.\n\n"
+    .about = "Finds the highest load at which the expectations hold and no backlog grows, in\n"
+             "19 of 20 seeds. It names the bottleneck, such as cores, a pool or a disk, and\n"
+             "the next one. All workloads are scaled by the same factor, and the faults stay\n"
+             "as they are. Each design gets its own capacity.\n"
+             "\n"
+             "A scenario can mark uncertain values as guesses, each with a range. The command\n"
+             "says which guesses change the capacity by 10%, or decide whether --load holds.\n",
+    .notes = "Exit status:\n"
+             "  1  the system carries no load, or less than --load\n"
+             "  3  a guessed value decides whether it carries --load, or the clients send no\n"
+             "     request after the warm-up\n"
+             "\n"
              "examples:\n"
              "  spacelike capacity docs/samples/capacity.json\n"
              "  spacelike capacity docs/samples/capacity.json --load 600/s \\\n"

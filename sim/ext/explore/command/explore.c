@@ -253,7 +253,7 @@ static const struct option_row rows[] = {
      .value = "N",
      .most = 1000000000,
      .usual = "10000",
-     .help = "where the bounds do not fit, go on with this many schedules"},
+     .help = "if there are too many states, sample this many executions"},
     ROWS_MANY_RUNS,
     {ROW_OUT_FILE(PATH_SCENARIO),
      .help = "write the violation as a script (NAME.steps) or a scenario: run exits with 1 until the bug is fixed"},
@@ -268,28 +268,30 @@ const struct command command_explore = {
     .summary = "search all orders of events for one that violates an invariant",
     .about = "Tries every order in which messages arrive, timers fire, disks sync, and nodes\n"
              "crash and restart, within bounds. Equivalent states are explored once. It checks\n"
-             "the invariants about what nodes report (election-safety, agreement, ...), and\n"
-             "linearizable. It lists what it has judged, and what it has not tried.\n"
+             "linearizability, and invariants such as election-safety and agreement. The\n"
+             "output lists what was checked, and what was not tried.\n"
              "\n"
-             "The scenario's own faults do not happen, and clients wait forever for their\n"
-             "first reply. Disks take time as long as a node may still crash, and sync at once\n"
-             "after that. Only the order of events counts: bandwidths and service times are\n"
-             "ignored, messages may overtake each other, and anything that depends on\n"
-             "durations, such as leases, is not fully explored. Keep scenarios small: three\n"
-             "nodes and one or two clients. Every addition multiplies the time.\n"
+             "explore ignores the scenario's faults, and clients never time out. While a crash\n"
+             "is still allowed, each disk sync is a separate event; after that, disks sync at\n"
+             "once. Only the order of events counts, and messages may overtake each other.\n"
+             "Bandwidths and service times are ignored, so features that depend on durations,\n"
+             "such as leases, are not fully explored. Keep scenarios small: three nodes and\n"
+             "one or two clients. Every addition multiplies the time.\n"
              "\n"
-             "If you set no bounds, it starts with narrow bounds, widens them in steps, and\n"
-             "reports for each step whether everything was tried. That takes some seconds.\n"
-             "If you set one bound, the others have their defaults. With several jobs, the\n"
-             "counts can differ a little from run to run.\n"
+             "Bounds such as --crashes limit the search. If you set none, explore widens them\n"
+             "in steps for some seconds, and says which steps it completed. If you set one\n"
+             "bound, the others have their defaults. With several jobs, the number of states\n"
+             "can differ a little from run to run.\n"
              "\n"
-             "If there are too many to try, it goes on with schedules: executions that deviate\n"
-             "from the usual order in a few places. They can find a violation, but only the\n"
-             "exhaustive part can prove anything. The seed chooses what clients ask for, and\n"
-             "a model's random numbers; it does not choose which timer fires.\n",
-    .notes = "Exit status: 0 if no order breaks an invariant, 1 if one does, 3 if not\n"
-             "everything was tried or nothing happened. If you set no bounds: 0 if it tried\n"
-             "everything within bounds of its own, in which requests can succeed.\n"
+             "If there are too many states, explore samples executions (\"schedules\") that\n"
+             "differ from the usual order in a few places. Sampling can find a violation, but\n"
+             "cannot prove that there is none. The seed chooses what clients ask for, and a\n"
+             "model's random numbers; it does not choose which timer fires.\n",
+    .notes = "Exit status:\n"
+             "  0  no order within the bounds breaks an invariant. If you set no bounds,\n"
+             "     explore must complete a step in which requests can succeed\n"
+             "  1  an order breaks an invariant\n"
+             "  3  the search was incomplete, or nothing happened\n"
              "\n"
              "examples:\n"
              "  spacelike explore scenarios/raft/two-candidates.json\n"

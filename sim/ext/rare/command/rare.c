@@ -448,12 +448,11 @@ const struct command command_rare = {
     .arguments = "SCENARIO... [options]",
     .summary = "estimate the downtime from rare failures, in minutes a year",
     .about = "Estimates the share of operations that fail, even if normal runs would hardly\n"
-             "ever see a failure. Whenever a fault starts while others are active, the run is\n"
-             "copied, and each copy continues with new randomness until a fault ends. So\n"
-             "dangerous states occur often. The copies are weighted so that the mean is the\n"
-             "same as for normal runs. Random faults are those with the key \"random\" in the\n"
-             "scenario. Operations with an unknown outcome count as failed, and the warm-up is\n"
-             "measured too. Several scenarios are compared side by side.\n",
+             "ever see a failure. Whenever faults with the key \"random\" overlap, rare copies\n"
+             "the run, and continues each copy with new random numbers until a fault ends. So\n"
+             "it samples dangerous states more often. It weights the copies so that the\n"
+             "estimate is unbiased. Operations with an unknown outcome count as failed, and so\n"
+             "do failures during the warm-up. Several scenarios are compared side by side.\n",
     .notes = "To draw the trade-off between two designs:\n"
              "  spacelike rare one.json two.json --out nines.json\n"
              "  spacelike view nines.json --chart pareto --metric cost.per_hour \\\n"

@@ -418,10 +418,10 @@ const struct command command_reproduce = {
     .arguments = "[NAME]... [options]",
     .summary = "compare simulated results with published figures and theory",
     .about = "Runs all reproductions in results/, or the named ones, and writes their tables.\n"
-             "Each row has the figure from a paper or from theory, what Spacelike measures\n"
-             "with a 99.9% interval, and whether the two agree. The same version always writes\n"
-             "the same bytes, except in host-times.tsv, which says how long the runs took.\n"
-             "Finished runs are kept in NAME/runs/, so the same command continues after an\n"
+             "Each row compares a result from a paper or from theory with Spacelike's\n"
+             "measurement, which has a 99.9% interval. The same version always writes the same\n"
+             "bytes, except in host-times.tsv, which says how long the runs took. Finished\n"
+             "runs are kept in NAME/runs/, so the same command continues after an\n"
              "interruption.\n",
     .notes = "To add a reproduction, see results/README.md.\n"
              "\n"

@@ -308,10 +308,11 @@ const struct command command_course = {
     .group = COMMANDS_START,
     .arguments = "[NUMBER | WORD ... | --json]",
     .summary = "show answers to system-design questions, backed by simulations",
-    .about = "Lists the questions with short answers. With a number, or with words from one\n"
-             "question, runs the scenarios behind its answer and shows their measurements side\n"
-             "by side. The exit status says whether all expectations of these scenarios hold.\n"
-             "If no question has these words, all scenarios are searched for them.\n"
+    .about = "Lists the questions with short answers. To choose a question, give its number or\n"
+             "some of its words. The command then runs the scenarios that support the answer,\n"
+             "and compares their results. The exit status says whether all expectations of\n"
+             "these scenarios hold. If no question has these words, all scenarios are searched\n"
+             "for them.\n"
              "\n"
              "On a terminal, you are asked for a guess first.\n",
     .notes = "examples:\n"

@@ -372,13 +372,13 @@ const struct command command_practice = {
     .group = COMMANDS_START,
     .arguments = "[NAME|FILE [CHANGE ...]] [options]",
     .summary = "improve a design until it reaches its goals",
-    .about = "Lists the challenges. With a NAME, or the path of a challenge of your own,\n"
-             "explains the situation, the goals, what you can change and what it costs. With\n"
-             "changes, runs that design several times and says which goals it reaches. It also\n"
-             "explains why the design fails the first goal that it misses.\n"
+    .about = "Lists the challenges. Give a challenge's NAME or FILE to see its goals, and the\n"
+             "changes that you can make, with their prices. Add a CHANGE to run the changed\n"
+             "design, and see which goals it reaches. It also explains why the design fails\n"
+             "the first goal that it misses.\n"
              "\n"
-             "A CHANGE is a choice and its option, such as \"Web servers=8\". \"web=8\" is\n"
-             "enough, or the code from the list, such as 1c.\n",
+             "A CHANGE sets one choice, such as \"Web servers=8\". You can shorten that to\n"
+             "\"web=8\", or give the code that the challenge prints, such as 1c.\n",
     .notes = "Exit status: 0 if the design reaches all goals, 1 if not, 4 if a run crashed.\n"
              "\n"
              "examples:\n"

@@ -128,10 +128,10 @@ const struct command command_page = {
     .group = COMMANDS_RUN,
     .arguments = "[SCENARIO...] [--out FILE]",
     .summary = "write a web page that runs scenarios in any browser",
-    .about = "The page is one file with the whole laboratory in it. It needs no server and no\n"
+    .about = "The page is one HTML file that contains the simulator. It needs no server and no\n"
              "network, and sends nothing anywhere. Anyone who opens it can change the\n"
-             "scenario, see the effect, and play the run. Without a scenario, it opens on an\n"
-             "empty workbench, to draw a design. The project's site has the same page.\n",
+             "scenario, see the effect, and play the run. Without a scenario, the page opens\n"
+             "an empty diagram, in which you can draw a design.\n",
     .notes = "example:\n"
              "  spacelike page scenarios/raft/leader-partition.json --out lab.html\n",
     .operands = {.most = INT_MAX},

@@ -15,6 +15,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* At one instant, the scenario's own events come before those that they cause. */
+enum { ORDER_OF_END = -2, ORDER_OF_PHASE = -1 };
+
 /* All lines of a story before it is shortened; on the C heap, freed by story_tell. */
 struct draft {
     struct story_line *lines;
@@ -94,9 +97,10 @@ static void add_faults(const struct run *run, struct draft *draft) {
             char touched[160];
             story_touched(fault, occurrence, false, touched, sizeof touched); /* its first line names the nodes */
             line = add_line(draft, time_of_instant(run, draft, occurrence->end));
+            line->order = ORDER_OF_END;
             bool is_of_one = fault->is_each && occurrence->target_count == 1;
-            snprintf(line->text, sizeof line->text, "%s ends%s%s%s%s", fault->name, is_of_one ? " at " : "",
-                     is_of_one ? cluster_name(run->cluster, occurrence->targets[0]) : "",
+            snprintf(line->text, sizeof line->text, "the fault \"%s\" ends%s%s%s%s", fault->name,
+                     is_of_one ? " at " : "", is_of_one ? cluster_name(run->cluster, occurrence->targets[0]) : "",
                      touched[0] != '\0' ? ": " : "", touched);
             if (draft->is_plain) {
                 const sim_time back = time_of_return(run, occurrence);
@@ -143,8 +147,9 @@ static void add_audit(const struct run *run, struct draft *draft) {
         if (workload->kind == WORKLOAD_FEED && workload->until < run->ended) {
             struct story_line *line = add_line(draft, workload->until);
             snprintf(line->text, sizeof line->text,
-                     "the clients%s%s stop, so that all posts can arrive before the final audit",
-                     workload->name[0] != '\0' ? " of " : "", workload->name);
+                     "%.150s, so that the last posts can arrive before the timelines are checked",
+                     workload->name[0] != '\0' ? phrase_of("the workload \"%s\" stops", workload->name).text
+                                               : "the clients stop");
         }
     }
 }
@@ -158,11 +163,13 @@ static void add_phases(const struct run *run, struct draft *draft) {
         }
         if (phase->at < run->ended) {
             struct story_line *line = add_line(draft, phase->at);
-            snprintf(line->text, sizeof line->text, "%s begins%s", phase->name, rate);
+            line->order = ORDER_OF_PHASE;
+            snprintf(line->text, sizeof line->text, "the phase \"%s\" begins%s", phase->name, rate);
         }
         if (phase->at < run->ended && run->ended - phase->at > phase->length) {
             struct story_line *line = add_line(draft, phase->at + phase->length);
-            snprintf(line->text, sizeof line->text, "%s ends", phase->name);
+            line->order = ORDER_OF_END;
+            snprintf(line->text, sizeof line->text, "the phase \"%s\" ends", phase->name);
         }
     }
 }

@@ -42,7 +42,7 @@ struct story_line {
     char text[240];      /* a sentence without a full stop: the deed, and its cause if that is known */
     uint32_t lead_bytes; /* of a violation: the part of `text` that names it, before its details; 0: all */
     uint32_t left_out;   /* events left out between the previous line and this one */
-    uint32_t order;      /* among the lines of the same time */
+    int64_t order;       /* among the lines of the same time */
     struct story_leg legs[STORY_LEGS]; /* the messages that led to it, and those that it sends */
     uint32_t leg_count;
 };
