@@ -17,6 +17,10 @@ bool has_clients_outside(const struct scenario *scenario, uint32_t place) {
     return false;
 }
 
+bool system_copies_keys(const struct system_config *system) {
+    return system->is_replicated || system->model->has_leader || traits_integer(system, "copies") > 0;
+}
+
 uint32_t count_copies(const struct system_config *system) {
     const struct traits traits = {.model = system->model, .params = system->params};
     const struct model_trait *replicas = traits_next(&traits, TRAIT_REPLICAS, NULL);

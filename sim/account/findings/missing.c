@@ -290,8 +290,7 @@ struct phrase missing_in_outage(const struct run *run, const struct outage *outa
     *lacks_quorum = is_known && reached < moment.needed;
     const uint32_t system = run->scenario->workloads[0].target;
     const struct system_config *config = &run->scenario->systems[system];
-    const bool has_copies = config->is_replicated || config->model->has_leader || traits_integer(config, "copies") > 0;
-    const bool is_replicated = is_known && config->nodes > 1 && has_copies;
+    const bool is_replicated = is_known && config->nodes > 1 && system_copies_keys(config);
     if ((*lacks_quorum || is_replicated) && (moment.nodes & ~moment.down) == 0) {
         return phrase_of("all nodes are down or paused");
     }

@@ -3,6 +3,7 @@
  * TigerBeetle's liveness mode: while all nodes are healthy, one of them can make up for another that is stuck.
  *
  * The core is drawn before the run. If the voters have changed by then, it may be no quorum, and nothing is judged. */
+#include "sim/account/design_facts.h"
 #include "sim/check/progress/majority.h"
 #include "sim/format/json.h"
 #include "sim/run/verdict/claims.h"
@@ -289,11 +290,11 @@ static sim_time demand_rest(struct core *core, const struct scenario *draft) {
 
 /* ---- The whole ---- */
 
-/* Without this claim, a system may need any of its nodes, such as a master, or the only one that has a write. A hunt of
- * a model gives it stores with replicas, but those of a scenario must make the claim themselves. */
+/* Without this claim, a system may need any of its nodes, such as a master, or the only one that has a write. In a hunt
+ * of a model, a store needs only to copy its keys, but those of a scenario must make the claim themselves. */
 static bool spares_nodes(const struct core *core, const struct scenario *draft, uint32_t target) {
-    const bool has_replicas =
-        core->swarm->options->model != NULL || check_claimed_by(core->system->model, MAJORITY_CHECK) != NULL;
+    const bool has_replicas = (core->swarm->options->model != NULL && system_copies_keys(core->system)) ||
+                              check_claimed_by(core->system->model, MAJORITY_CHECK) != NULL;
     return has_replicas && check_claimed_by(draft->systems[target].model, MAJORITY_CHECK) != NULL &&
            swarm_is_allowed(core->swarm, FAULT_CRASH);
 }
