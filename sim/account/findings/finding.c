@@ -63,6 +63,7 @@ static void merge(struct run_finding *pooled, const struct run_finding *more) {
         pooled->least = more->least;
     }
     pooled->is_bound |= more->is_bound;
+    pooled->fails_alone |= more->fails_alone;
     pooled->is_of_aborts &= more->is_of_aborts;
     pooled->runs += more->runs;
 }

@@ -40,6 +40,7 @@ struct run_finding {
     bool is_of_aborts;          /* most of its failures are transactions that a database has aborted */
     bool is_of_time;            /* its value is a share of the clients' time, and not of their requests */
     bool is_told_by_detail;     /* the detail replaces the sentence of its kind */
+    bool fails_alone;           /* a warning of a compared run, which would fail that run outside a comparison */
     char about[FINDING_NAME_BYTES]; /* the check or the metric that is violated or undecided; else "" */
     /* A stored finding lacks these three. */
     bool demands_zero;          /* the bound on that metric is 0 */
@@ -61,8 +62,7 @@ struct findings {
     uint64_t runs;
     uint64_t seed; /* of a single run */
     uint32_t count;
-    bool is_cut;      /* some were left out */
-    bool fails_alone; /* of a compared run: a warning would fail it outside a comparison */
+    bool is_cut; /* some were left out */
     struct run_finding items[FINDINGS_MOST];
 };
 

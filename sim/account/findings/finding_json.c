@@ -39,6 +39,7 @@ void run_finding_put(const struct run_finding *finding, uint64_t runs, struct js
     json_put_string(json, "detail", finding->detail.text);
     json_put_bool(json, "details_differ", finding->details_differ);
     put_if_set(json, "subjects_differ", finding->subjects_differ);
+    put_if_set(json, "fails_alone", finding->fails_alone);
     put_if_set(json, "is_of_aborts", finding->is_of_aborts);
     put_if_set(json, "is_of_time", finding->is_of_time);
     put_if_set(json, "is_told_by_detail", finding->is_told_by_detail);
@@ -113,6 +114,7 @@ bool run_finding_read(const cJSON *from, struct run_finding *finding) {
                                     .least = read_number(from, "least", LARGEST),
                                     .most = read_number(from, "most", LARGEST),
                                     .is_bound = cJSON_IsTrue(json_get(from, "is_bound")),
+                                    .fails_alone = cJSON_IsTrue(json_get(from, "fails_alone")),
                                     .is_of_aborts = cJSON_IsTrue(json_get(from, "is_of_aborts")),
                                     .is_of_time = cJSON_IsTrue(json_get(from, "is_of_time")),
                                     .is_told_by_detail = cJSON_IsTrue(json_get(from, "is_told_by_detail")),

@@ -142,7 +142,7 @@ bool levels_apply(const struct run *run, struct findings *findings) {
         } else if (it->kind == FINDING_NEEDLESS_FAILOVER && it->most == 1) {
             it->level = FINDING_NOTE;
         } else if (fails_unexpected(run, it)) { /* it is the price of this design, and others may remain */
-            findings->fails_alone = true;
+            it->fails_alone = true;
         }
     }
     qsort(findings->items, findings->count, sizeof findings->items[0], compare_findings);

@@ -15,7 +15,7 @@ static const char *const question_names[BEST_QUESTIONS] = {"fastest_reads",     
 static const struct run_finding *find_ruling(const struct choice_row *row) {
     for (const struct run_finding *it = row->findings.items; it < row->findings.items + row->findings.count; it++) {
         const bool is_grave = finding_kinds[it->kind].rules_out && it->level != FINDING_NOTE && !finding_is_slight(it);
-        if (is_grave || it->level == FINDING_FAILURE) {
+        if (is_grave || it->fails_alone || it->level == FINDING_FAILURE) {
             return it;
         }
     }
