@@ -160,7 +160,7 @@ static struct phrase leader_in(const struct subject *it, uint32_t node, bool is_
                      mark_unless(is_written));
 }
 
-/* ", then Ireland, then Tokyo": the rest of the ranking, because the first place alone is another setting. */
+/* ", or else Ireland, or else Tokyo": the rest of the ranking, because the first place alone is another setting. */
 static struct phrase successors_words(const struct subject *it) {
     const struct system_config *system = it->system;
     struct phrase list = {""};
@@ -170,7 +170,7 @@ static struct phrase successors_words(const struct subject *it) {
             node++;
         }
         if (node < system->nodes && system->regions[node] != CONFIG_NO_REGION) {
-            list = phrase_of("%s, then %s", list.text, region_place(&it->scenario->network, system->regions[node]));
+            list = phrase_of("%s, or else %s", list.text, region_place(&it->scenario->network, system->regions[node]));
         }
     }
     return list;
@@ -335,7 +335,7 @@ static void list_parameters(const struct subject *it, struct design_facts *facts
 
 static struct phrase costs_words(const struct subject *it) {
     const struct processor_costs *costs = &it->system->costs;
-    const char *others = json_get(it->written, "service") != NULL ? " unless \"service\" sets them" : "";
+    const char *others = json_get(it->written, "service") != NULL ? ", except those in the key \"service\"" : "";
     if (!it->system->has_costs) {
         return (struct phrase){""};
     }

@@ -426,7 +426,7 @@ const struct check built_in_checks[] = {
                 "however often it was processed. With \"of\" and \"in\": both at-least-once and at-most-once",
      .is_eventual = true,
      .judge = judge_exactly_once,
-     .counts = "counters and outcomes",
+     .counts = "counters and results",
      .evidence = CHECK_END,
      .owner = CHECK_OF_DATA,
      .family = CHECK_COUNTERS,

@@ -58,10 +58,14 @@ END_TEST
  * leader had are lost. */
 START_TEST(a_partition_that_changes_its_leader_is_told) {
     static const char *const expected[] = {
-        "0.199 s kafka/1 is elected leader of term 1",   "1.000 s rolling-restart: kills the process of kafka/1",
-        "1.214 s kafka/3 is elected leader of term 2",   "1.530 s kafka/2 becomes leader of 1 partition",
-        "3.000 s the fault \"rolling-restart\" ends",    "4.005 s kafka rebalances its consumer groups, 2 times",
-        "6.229 s kafka/1 becomes leader of 1 partition", "6.239 s kafka/2 discards 2 records that the new leader lacks",
+        "0.199 s kafka/1 is elected leader of term 1",
+        "1.000 s fault \"rolling-restart\": kills the process of kafka/1",
+        "1.214 s kafka/3 is elected leader of term 2",
+        "1.530 s kafka/2 becomes leader of 1 partition",
+        "3.000 s fault \"rolling-restart\" ends",
+        "4.005 s kafka rebalances its consumer groups, 2 times",
+        "6.229 s kafka/1 becomes leader of 1 partition",
+        "6.239 s kafka/2 discards 2 records that the new leader lacks",
     };
     assert_story(
         scenario_of("{'title': 't', 'defaults': 'textbook', 'duration': '8s', 'network': {'latency': '5ms'},"
@@ -82,14 +86,14 @@ START_TEST(slots_that_move_are_told) {
         "0.177 s d/2 is elected leader of term 1",
         "0.212 s a/3 is elected leader of term 1",
         "0.221 s c/2 is elected leader of term 1",
-        "5.000 s the phase \"before\" begins",
-        "8.000 s the phase \"before\" ends",
-        "8.000 s the phase \"noon\" begins",
+        "5.000 s phase \"before\" begins",
+        "8.000 s phase \"before\" ends",
+        "8.000 s phase \"noon\" begins",
         "8.000 s router: 20% of the slots begin to move",
         "8.117 s router moves 8 slots to another shard",
-        "8.500 s the phase \"noon\" ends",
+        "8.500 s phase \"noon\" ends",
         "8.581 s router: all slots are in their new place, after 581 ms",
-        "11.000 s the phase \"after\" begins",
+        "11.000 s phase \"after\" begins",
     };
     assert_story(read_scenario("shards/move-closed.json"), expected, 12);
 }
@@ -99,8 +103,8 @@ END_TEST
 START_TEST(a_fault_without_effect_says_so) {
     static const char *const expected[] = {
         "0.181 s store/2 is elected leader of term 1",
-        "2.000 s early: fires timers of store/1",
-        "3.000 s none: fires timers of cache/1, which has no effect",
+        "2.000 s fault \"early\": fires timers of store/1",
+        "3.000 s fault \"none\": fires timers of cache/1, which has no effect",
     };
     assert_story(
         scenario_of("{'title': 't', 'defaults': 'textbook', 'duration': '5s', 'systems': {'store': {'model': 'raft', "

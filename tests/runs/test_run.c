@@ -245,14 +245,14 @@ START_TEST(the_story_tells_phases_faults_and_leaders) {
     const struct phrase expected[] = {
         phrase_of("store/%u is elected leader of term %llu, because store/", first->leader + 1,
                   (unsigned long long)first->term),
-        phrase_of("the phase \"busy\" begins: 2 times the load"),
-        phrase_of("the phase \"busy\" ends"),
-        phrase_of("kill: crashes store/%u", first->leader + 1),
+        phrase_of("phase \"busy\" begins: 2 times the load"),
+        phrase_of("phase \"busy\" ends"),
+        phrase_of("fault \"kill\": crashes store/%u", first->leader + 1),
         phrase_of("store/%u asks for pre-votes for term %llu, because it has not heard from store/%u for ",
                   second->leader + 1, (unsigned long long)second->term, first->leader + 1),
         phrase_of("store/%u is elected leader of term %llu, because store/", second->leader + 1,
                   (unsigned long long)second->term),
-        phrase_of("the fault \"kill\" ends")};
+        phrase_of("fault \"kill\" ends")};
     uint32_t count = 0;
     for (const struct story_line *it = story.lines; it < story.lines + story.count; it++) {
         if (it->rank < STORY_STEP) {
@@ -308,7 +308,7 @@ START_TEST(a_long_story_keeps_its_beginning_and_end) {
     ck_assert_uint_eq(story.lines[STORY_LINES - STORY_LINES / 3].left_out, 30 - STORY_LINES);
     ck_assert_int_eq(story.lines[0].at, 10 * SIM_SECOND);
     ck_assert_int_eq(story.lines[STORY_LINES - 1].at, 39 * SIM_SECOND);
-    ck_assert_str_eq(story.lines[0].text, "p: pauses toy/1 for 1 ms");
+    ck_assert_str_eq(story.lines[0].text, "fault \"p\": pauses toy/1 for 1 ms");
     run_free(run);
     scenario_free(scenario);
 }

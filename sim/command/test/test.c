@@ -787,9 +787,10 @@ const struct command command_test = {
              "solutions reach the goals, and the starting design and the wrong fixes (\"traps\")\n"
              "miss them.\n"
              "\n"
-             "--baseline and --hunt add the other two steps of a CI job. All steps share one\n"
-             "summary, one exit status and one JUnit file. With these options, a missing path\n"
-             "is an error, even if a bundled scenario has that name.\n",
+             "For a CI job, --baseline also compares the metrics with saved ones, and --hunt\n"
+             "also tries random faults. All steps share one summary, one exit status and one\n"
+             "JUnit file. With these options, a missing path is an error, even if a bundled\n"
+             "scenario has that name.\n",
     .notes = "On GitHub's runners, failures are marked at their line, and listed in the job's\n"
              "summary.\n"
              "\n"

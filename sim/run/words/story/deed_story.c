@@ -430,7 +430,8 @@ static struct phrase split_vote_words(const struct teller *teller, uint32_t spli
             rivals |= it->deed.others | bit_of(teller->run, it->trigger.sender);
         }
     }
-    return phrase_of("a split vote: %s stand in %s %" PRIu64 ", and nobody wins; %u tries fail, up to %s %" PRIu64,
+    return phrase_of("a split vote: %s stand in %s %" PRIu64
+                     ", and nobody wins; %u candidacies fail, up to %s %" PRIu64,
                      deed_members(teller->run, first->node, rivals).text, noun, first->deed.round, failures.count, noun,
                      failures.highest);
 }

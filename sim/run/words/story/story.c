@@ -76,7 +76,7 @@ static void add_faults(const struct run *run, struct draft *draft) {
         line->is_fault = true;
         line->is_of_operator = is_of_operator;
         story_fault(run, occurrence, does, sizeof does);
-        snprintf(line->text, sizeof line->text, "%s: %s", fault->name, does);
+        snprintf(line->text, sizeof line->text, "fault \"%s\": %s", fault->name, does);
         if (draft->is_plain) {
             snprintf(line->text, sizeof line->text, "%.200s", fault_event_words(run, occurrence).text);
         }
@@ -99,8 +99,8 @@ static void add_faults(const struct run *run, struct draft *draft) {
             line = add_line(draft, time_of_instant(run, draft, occurrence->end));
             line->order = ORDER_OF_END;
             bool is_of_one = fault->is_each && occurrence->target_count == 1;
-            snprintf(line->text, sizeof line->text, "the fault \"%s\" ends%s%s%s%s", fault->name,
-                     is_of_one ? " at " : "", is_of_one ? cluster_name(run->cluster, occurrence->targets[0]) : "",
+            snprintf(line->text, sizeof line->text, "fault \"%s\" ends%s%s%s%s", fault->name, is_of_one ? " at " : "",
+                     is_of_one ? cluster_name(run->cluster, occurrence->targets[0]) : "",
                      touched[0] != '\0' ? ": " : "", touched);
             if (draft->is_plain) {
                 const sim_time back = time_of_return(run, occurrence);
@@ -164,12 +164,12 @@ static void add_phases(const struct run *run, struct draft *draft) {
         if (phase->at < run->ended) {
             struct story_line *line = add_line(draft, phase->at);
             line->order = ORDER_OF_PHASE;
-            snprintf(line->text, sizeof line->text, "the phase \"%s\" begins%s", phase->name, rate);
+            snprintf(line->text, sizeof line->text, "phase \"%s\" begins%s", phase->name, rate);
         }
         if (phase->at < run->ended && run->ended - phase->at > phase->length) {
             struct story_line *line = add_line(draft, phase->at + phase->length);
             line->order = ORDER_OF_END;
-            snprintf(line->text, sizeof line->text, "the phase \"%s\" ends", phase->name);
+            snprintf(line->text, sizeof line->text, "phase \"%s\" ends", phase->name);
         }
     }
 }

@@ -84,6 +84,7 @@ void story_touched(const struct fault_config *fault, const struct fault_occurren
         }
     }
     if (at == 0 && nodes == 0) {
-        snprintf(text, size, "it affected nothing");
+        const bool is_of_members = fault->kind == FAULT_MEMBER_ADD || fault->kind == FAULT_MEMBER_REMOVE;
+        snprintf(text, size, "%s", is_of_members ? "the members have not changed" : "it affected nothing");
     }
 }
