@@ -24,7 +24,7 @@ for (const [name, device] of Object.entries({ desktop: DESKTOP, phone: { ...PHON
         await says('Ireland (50%)');
         await shoot(page, 'feeds-table');
         await press('Back to push and pull');
-        await says('loads for a post');
+        await says('page loads for each post');
         await page.click('#edit');
         await page.locator('#editor', { hasText: '"post": 0.166667' }).waitFor();
         tell('a dial changes the text, and the table stays open while it is edited', []);
