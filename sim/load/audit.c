@@ -32,3 +32,17 @@ void load_read_all_nodes(struct load *load, uint32_t workload) {
         load_plan(load, client, &plan, from + (sim_time)((double)left / 2 * (double)i / (double)count));
     }
 }
+
+void load_repeat_missed_read(struct load *load, uint32_t client, const struct plan *done,
+                             const struct operation *read) {
+    if (!done->is_audit || done->first == 0 || done->is_repeat) {
+        return;
+    }
+    const node_id node = done->first - 1;
+    const bool is_answered = read->outcome == OUTCOME_OK && read->served_by == node;
+    if (!is_answered && cluster_is_up(load->cluster, node) && read->completed < load->config->duration) {
+        struct plan again = *done;
+        again.is_repeat = true;
+        load_plan(load, client, &again, read->completed);
+    }
+}

@@ -31,6 +31,7 @@ struct plan {
     int64_t parts;
     uint32_t appends; /* appends or writes among the parts */
     bool is_audit;    /* a read of the audit */
+    bool is_repeat;   /* of a read of the audit that its node did not answer */
     uint32_t first;   /* id of the node to call first, plus 1; 0: the workload's route chooses */
 };
 
@@ -170,6 +171,9 @@ sim_time load_audit_at(const struct workload_config *workload, sim_time duration
 /* Clients stop early enough for the system to converge before the audit. */
 sim_time load_audit_end(const struct workload_config *workload, sim_time duration);
 void load_read_all_nodes(struct load *load, uint32_t workload); /* plans the audit of counters and sets */
+/* Repeats such a read once if its node is up but did not answer, because one lost message would leave the audit open.
+ */
+void load_repeat_missed_read(struct load *load, uint32_t client, const struct plan *done, const struct operation *read);
 
 /* orders.c */
 void load_plan_order(struct load *load, struct client *client, struct draw *draw, struct plan *plan);

@@ -256,6 +256,7 @@ void load_on_end(void *context, const struct call *call, const struct reply *rep
         load_consumer_answered(load, index, invocation.index);
         return;
     }
+    load_repeat_missed_read(load, index, &invocation.plan, operation);
     if (!follow_up(load, index, &invocation.plan, operation) &&
         load_workload_of(load, client)->arrivals == ARRIVALS_CLOSED && client->caller.oldest == UINT32_MAX) {
         load_arrange_arrival(load, index, think(load, client, operation));
