@@ -51,7 +51,8 @@ bool swarm_draw_messages(const struct swarm *swarm, cJSON *workload) {
         return false;
     }
     cJSON_AddStringToObject(workload, "kind", swarm_chance(&draw, 0.5) ? "queue" : "log");
-    cJSON_AddNumberToObject(workload, "consumers", (double)draw_between(&draw, 1, 4));
+    const double consumers = (double)draw_between(&draw, 1, 4);
+    cJSON_AddNumberToObject(workload, "consumers", consumers);
     if (model->has_groups && swarm_chance(&draw, 0.4)) {
         cJSON_AddNumberToObject(workload, "groups", 2);
     }
@@ -60,8 +61,8 @@ bool swarm_draw_messages(const struct swarm *swarm, cJSON *workload) {
     json_set_time(workload, "work", swarm_time(&draw, 0.1 * swarm->scale, 5 * swarm->scale));
     if (swarm_chance(&draw, 0.4)) {
         cJSON *lives = cJSON_AddObjectToObject(cJSON_AddObjectToObject(workload, "time_to_crash"), "exponential");
-        /* Stuck messages only show after a minute without a crash. */
-        double shortest = swarm_is_patient(swarm) ? 20000 : 500 * swarm->scale;
+        /* Stuck messages only show after a minute in which no consumer of their group crashes. */
+        double shortest = swarm_is_patient(swarm) ? 40000 * consumers : 500 * swarm->scale;
         json_set_time(lives, "mean", swarm_time(&draw, shortest, 10 * shortest));
         json_set_time(workload, "downtime", swarm_time(&draw, 10 * swarm->scale, 2000 * swarm->scale));
     }
