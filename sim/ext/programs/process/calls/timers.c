@@ -5,6 +5,8 @@
 #define _GNU_SOURCE
 #include "sim/ext/programs/process/calls/calls.h"
 
+#include "sim/base/memory.h"
+
 #include <errno.h>
 #include <linux/kcmp.h>
 #include <poll.h>
@@ -93,7 +95,7 @@ static void add(struct process *process, struct timer added) {
     }
     if (process->timer_count == process->timer_capacity) {
         process->timer_capacity = process->timer_capacity * 2 + 4;
-        process->timers = realloc(process->timers, process->timer_capacity * sizeof *process->timers);
+        process->timers = memory_resize(process->timers, process->timer_capacity, sizeof *process->timers);
     }
     added.until = SIM_NEVER;
     process->timers[process->timer_count++] = added;

@@ -1,6 +1,7 @@
 #define _GNU_SOURCE
 #include "sim/ext/programs/process/replay/determinism.h"
 
+#include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/ext/programs/process/commands/commands.h"
 #include "sim/ext/programs/process/host.h"
@@ -48,7 +49,7 @@ static struct twin *twin_of(const char *node) {
 static void keep(struct twin *twin, const char *line, size_t length) {
     if (twin->count == twin->capacity) {
         twin->capacity = twin->capacity * 2 + 16;
-        twin->lines = realloc(twin->lines, twin->capacity * sizeof *twin->lines);
+        twin->lines = memory_resize(twin->lines, twin->capacity, sizeof *twin->lines);
     }
     twin->lines[twin->count++] = strndup(line, length);
 }
