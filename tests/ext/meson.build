@@ -173,7 +173,7 @@ foreach name, parts : {'': ['question', 'workbench', 'designs', 'walk'], '-drawi
     protocol: 'tap', suite: 'strict', priority: 10)
 endforeach
 
-foreach part : ['templates=0-99', 'wander=turn']
+foreach part : ['templates=0-5', 'templates=6-11', 'templates=12-99', 'wander=turn']
   test('ext-web-page-' + part.replace('=', '-'), find_program('web/page'),
     args: [spacelike, meson.project_build_root(), part], protocol: 'tap', suite: 'full', priority: 10)
 endforeach

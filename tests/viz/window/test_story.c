@@ -498,7 +498,7 @@ END_TEST
 START_TEST(counts_and_times_are_named_for_what_they_are) {
     struct loaded_run *loaded = load("scenarios/new/quorum.jsonc");
     const struct story_line *replay =
-        expect_lines(&loaded->facts->story, (const char *[]){"keeps 251 writes for", "replays", NULL});
+        expect_lines(&loaded->facts->story, (const char *[]){"keeps 251 writes as hints", "replays", NULL});
     ck_assert_str_eq(replay->text, "store replays 181 hints: the writes that nodes have missed");
     loaded_run_free(loaded);
     loaded = load("scenarios/new/feed.jsonc");
