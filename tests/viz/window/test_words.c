@@ -146,7 +146,7 @@ START_TEST(verdict_goals_and_products_are_those_of_the_page) {
     cJSON_Delete(board);
     click("Nodes");
     ck_assert(has_label(canvas, "PostgreSQL") && has_label(canvas, "Stripe"));
-    ck_assert(has_label(canvas, "shop/1 is back") && !mentions("shop ends") && !mentions(" later"));
+    ck_assert(has_label(canvas, "shop/1 is back") && !mentions("\"shop\" ends") && !mentions(" later"));
     ck_assert(!mentions("leader") && !mentions("term 1"));
     player_press(player, PLAYER_SWITCH);
     draw();
