@@ -32,7 +32,7 @@ FEEDS = {fanout: {"model": "feed", "params": {"fanout": fanout}} for fanout in (
 # The second pair is for faults. Changing only the seeds does that in less than 1 of 150 comparisons.
 LIMITS = {"median_s": ((1.2, 0.002), (1.5, 0.010)), "p99_s": ((1.4, 0.010), (2, 0.200)), "failed": ((1, 0.02), (1.3, 0.10)),
           "stale": ((2, 0.05), (2, 0.10)), "stop_s": ((1, math.inf), (1.5, 0.3))}
-ROUNDS = ("1-3", "11-19")
+ROUNDS = ("1-3", "11-19", "101-160")  # a difference must show in each; a median between two peaks needs the last
 WORK = tempfile.TemporaryDirectory()
 
 
