@@ -62,7 +62,7 @@ void terminal_guard(void) {
     if (guards[0].stream != NULL && !guards[0].text.is_plain) {
         setlinebuf(stdout);
     }
-    setvbuf(stderr, NULL, _IONBF, 0); /* a replaced stderr must be unbuffered, like the original */
+    setbuffer(stderr, NULL, 0); /* a replaced stderr must be unbuffered, like the original */
 }
 
 size_t terminal_stream_columns(FILE *stream) {
