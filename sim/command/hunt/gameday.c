@@ -148,6 +148,13 @@ static uint32_t count_undecided(const struct gameday *day) {
     return count;
 }
 
+static void print_harm(const struct gameday *day, uint32_t combinations, const char *harm) {
+    if (combinations > 0) {
+        printf("But %s, %s, and no expectation forbids that.\n",
+               day->count == 2 ? "with that fault" : phrase_of("in %u of them", combinations).text, harm);
+    }
+}
+
 /* Prints how many faults it takes to break the system, as far as this was tried. */
 static void print_end(const struct scenario *scenario, const struct gameday *day, uint64_t seeds) {
     const struct gameday_set *broken = gameday_first_broken(day);
@@ -172,19 +179,18 @@ static void print_end(const struct scenario *scenario, const struct gameday *day
                broken->is_in_turn || gameday_keeps_times(scenario) ? "at their own times" : "at the same time");
     }
     printf(", with %" PRIu64 " seed%s.\n", seeds, seeds == 1 ? "" : "s each");
-    uint32_t open = 0, harmful = 0, lossy = 0;
+    uint32_t open = 0, failing = 0, lossy = 0;
     for (uint32_t i = 1; i < day->count; i++) {
-        harmful += harms_clients(&day->sets[i]);
+        failing += day->sets[i].failed > many_failures;
         lossy += loses_writes(&day->sets[i]);
         open += day->sets[i].broken == 0 && day->sets[i].unchecked[0] != '\0';
     }
     if (open > (broken == NULL ? count_undecided(day) : 0)) {
         printf("In %u of the %u combinations, something was not checked.\n", open, day->count - 1);
     }
-    if (broken == NULL && harmful > 0 && count_undecided(day) == 0) {
-        printf("But %s, %s, and no expectation forbids that.\n",
-               day->count == 2 ? "with that fault" : phrase_of("in %u of them", lossy > 0 ? lossy : harmful).text,
-               lossy > 0 ? "writes are lost" : "many requests fail");
+    if (broken == NULL && count_undecided(day) == 0) {
+        print_harm(day, lossy, "writes are lost");
+        print_harm(day, failing, "many requests fail");
     }
     if (day->whole.broken > 0) {
         printf("All faults together, at the scenario's own times, do break it: `spacelike shrink` finds the faults "

@@ -85,6 +85,6 @@ void story_touched(const struct fault_config *fault, const struct fault_occurren
     }
     if (at == 0 && nodes == 0) {
         const bool is_of_members = fault->kind == FAULT_MEMBER_ADD || fault->kind == FAULT_MEMBER_REMOVE;
-        snprintf(text, size, "%s", is_of_members ? "the members have not changed" : "it affected nothing");
+        snprintf(text, size, "%s", is_of_members ? "it changed no member" : "it affected nothing");
     }
 }
