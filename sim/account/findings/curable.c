@@ -91,6 +91,10 @@ bool curable_is_guaranteed(const struct scenario *scenario, const struct check *
     return is_claimed(scenario, check->name) || (is_implied && is_claimed(scenario, "linearizable"));
 }
 
+bool curable_lacks_celebrity(const struct run_finding *finding) {
+    return finding->kind == FINDING_UNDECIDED && text_is_same(finding->subject.text, LARGEST_FAN_OUT);
+}
+
 bool curable_is_expected(const struct scenario *scenario, const struct check *check) {
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {
         const struct expectation *it = &scenario->expectations[i];

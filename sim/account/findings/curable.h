@@ -20,6 +20,9 @@ bool curable_is_expected(const struct scenario *scenario, const struct check *ch
 /* Whether the finding shows that the check does not hold, and the check is one of safety. */
 bool curable_refutes(const struct run_finding *finding, const struct check *check);
 bool curable_is_unsafe(const struct run_finding *finding); /* it refutes any check of safety */
+/* The subject of the doubt that no celebrity has posted. That is a matter of the seed, and not of the design. */
+#define LARGEST_FAN_OUT "the largest fan-out"
+bool curable_lacks_celebrity(const struct run_finding *finding);
 /* A check that is violated although it is guaranteed, or beside a planted bug. No setting is the cause. NULL: none. */
 const struct check *curable_broken_rule(const struct scenario *scenario, const struct findings *findings);
 

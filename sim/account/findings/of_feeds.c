@@ -2,6 +2,7 @@
 #include "sim/account/findings/detectors.h"
 
 #include "sim/account/feed_facts.h"
+#include "sim/account/findings/curable.h"
 #include "sim/load/judged.h"
 #include "sim/measure/systems/pending_items.h"
 #include "sim/scenario/model_traits.h"
@@ -80,7 +81,7 @@ static void add_idle_celebrities(struct findings *findings, const struct run *ru
     }
     const bool is_alone = !run->options.is_compared;
     if (celebrities > 0 && is_alone && measures_has_kind(run->measures, OP_POST) && limits_metric(run->scenario)) {
-        findings_add_detail(findings, FINDING_UNDECIDED, "the largest fan-out",
+        findings_add_detail(findings, FINDING_UNDECIDED, LARGEST_FAN_OUT,
                             phrase_of("no celebrity has posted. Run for longer, or let popular users post more, with "
                                       "\"posters\": {\"zipf\": {\"exponent\": 1}} in the workload"));
     }

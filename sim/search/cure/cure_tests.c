@@ -303,6 +303,7 @@ void cure_test_change(struct cure_search *search, struct tried_change *tried) {
     } else {
         test_seeds(search, &tested, runs);
     }
+    tested.judgement = judge_pool(tested.findings, tested.judgement);
     tested.is_tested = tested.judgement.effect != CHANGE_HELPS || tried->judgement.effect == CHANGE_HELPS;
     tested.is_screened = tested.is_tested;
     if (tested.judgement.effect == CHANGE_CURES && judge_needed_guarantees(&search->goal).text[0] != '\0') {

@@ -323,7 +323,8 @@ static bool spoils_cure(const struct cure_goal *goal, const struct run_finding *
     if (finding->kind == FINDING_IDLE_FAULT || finding->kind == FINDING_SHORT_TIMEOUT) {
         return !is_old;
     }
-    if (goal->needs_trade && curable_refutes(finding, check_find("linearizable"))) {
+    if (curable_lacks_celebrity(finding) || /* judge_pool decides that over all seeds */
+        (goal->needs_trade && curable_refutes(finding, check_find("linearizable")))) {
         return false;
     }
     return is_serious(finding) && !(is_old && goal->is_named);
@@ -431,6 +432,15 @@ struct judgement judge_run(const struct cure_goal *goal, const struct change *ch
         }
     }
     return judgement;
+}
+
+struct judgement judge_pool(const struct findings *pool, struct judgement so_far) {
+    for (const struct run_finding *it = pool->items; it < pool->items + pool->count; it++) {
+        if (so_far.effect > CHANGE_FALSE && curable_lacks_celebrity(it) && it->runs == pool->runs) {
+            return judge_by(CHANGE_FALSE, it);
+        }
+    }
+    return so_far;
 }
 
 /* ---- Faults that are aimed elsewhere ---- */

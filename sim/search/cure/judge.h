@@ -45,6 +45,8 @@ struct judgement judge_settings(const struct cure_goal *goal, const struct chang
                                 const struct scenario *changed, bool *lacks_needed);
 struct judgement judge_run(const struct cure_goal *goal, const struct change *change, const struct run_account *account,
                            struct cure_symptom symptom, uint32_t early_faults, bool is_own_seed);
+/* By the findings of all seeds of a change: if no celebrity has posted in any of them, nothing shows a cure. */
+struct judgement judge_pool(const struct findings *pool, struct judgement so_far);
 /* For a change that leaves some of the symptom: whether the run has no new trouble. */
 bool judge_is_harmless(const struct cure_goal *goal, const struct run_account *account, uint32_t early_faults);
 /* For a run whose faults are aimed elsewhere, and cut off these columns. Returns what is still wrong, or NULL. */
