@@ -71,6 +71,10 @@ static void add_names(const struct choice *choice, uint64_t designs, struct text
 }
 
 static void add_answer(const struct choice *choice, enum best_question question, uint64_t designs, struct text *words) {
+    if (designs == 0) {
+        text_add(words, "none");
+        return;
+    }
     uint64_t needs_clocks = 0;
     for (uint32_t i = 0; i < choice->row_count && question == BEST_NEVER_STALE; i++) {
         needs_clocks |= (uint64_t)choice_needs_clocks(&choice->rows[i]) << i;
@@ -84,36 +88,36 @@ static void add_answer(const struct choice *choice, enum best_question question,
     }
 }
 
-/* 0: the question does not apply, or separates no designs. */
-static uint64_t find_separated(const struct choice *choice, enum best_question question, uint32_t period) {
-    if (best_label(choice, question).text[0] == '\0' || !best_is_asked(question, period)) {
-        return 0;
-    }
+static bool is_separating(const struct choice *choice, enum best_question question, uint32_t period) {
     const uint64_t designs = best_designs(choice, question, period);
-    return designs == all_designs(choice) ? 0 : designs;
+    return designs != 0 && designs != all_designs(choice);
 }
 
-/* The designs of a line that says something new. `known` is the period whose lines the reader has. */
-static uint64_t find_news(const struct choice *choice, enum best_question question, uint32_t period, uint32_t known) {
-    const uint64_t designs = find_separated(choice, question, period);
-    return period != known && designs == find_separated(choice, question, known) ? 0 : designs;
+/* `known` is the period whose lines the reader has. Without a line, the reader takes those to hold here too. */
+static bool is_news(const struct choice *choice, enum best_question question, uint32_t period, uint32_t known) {
+    if (best_label(choice, question).text[0] == '\0' || !best_is_asked(question, period)) {
+        return false;
+    }
+    if (period != known && is_separating(choice, question, known)) {
+        return best_designs(choice, question, period) != best_designs(choice, question, known);
+    }
+    return is_separating(choice, question, period);
 }
 
 static void add_best_lines(const struct choice *choice, uint32_t period, uint32_t known, struct section *section) {
-    const uint64_t readers = find_news(choice, BEST_READS, period, known);
-    const bool are_both = readers != 0 && readers == find_news(choice, BEST_WRITES, period, known);
+    const bool are_both = is_news(choice, BEST_READS, period, known) && is_news(choice, BEST_WRITES, period, known) &&
+                          best_designs(choice, BEST_READS, period) == best_designs(choice, BEST_WRITES, period);
     if (best_is_unknown(choice, period)) {
         text_add(add_line(section, phrase_of("unknown")), "the run ends too soon to tell");
         return;
     }
     for (enum best_question question = 0; question < BEST_QUESTIONS; question++) {
-        const uint64_t designs = find_news(choice, question, period, known);
-        if (designs != 0 && !(are_both && question == BEST_WRITES)) {
-            const bool is_of_both = are_both && question == BEST_READS;
-            add_answer(choice, question, designs,
-                       add_line(section, is_of_both ? best_label_of_both(choice) : best_label(choice, question)));
-        } else if (question == BEST_SERVICE && best_lacks_evidence(choice, period)) {
+        if (question == BEST_SERVICE && best_lacks_evidence(choice, period)) {
             text_add(add_line(section, best_label(choice, question)), "unknown: too few requests");
+        } else if (is_news(choice, question, period, known) && !(are_both && question == BEST_WRITES)) {
+            const bool is_of_both = are_both && question == BEST_READS;
+            add_answer(choice, question, best_designs(choice, question, period),
+                       add_line(section, is_of_both ? best_label_of_both(choice) : best_label(choice, question)));
         }
     }
 }
