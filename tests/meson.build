@@ -405,6 +405,8 @@ test('runs-audit-all', find_program('runs/audit/audit'), args: [spacelike, audit
 
 # The table of compare, against the operations of generated files with designs.
 test('runs-audit-table', find_program('runs/audit/table'), args: [spacelike, '1-4'], protocol: 'tap', suite: 'slow')
+# In this file, a partition holds up the requests of a closed load.
+test('runs-audit-table-held', find_program('runs/audit/table'), args: [spacelike, '71-71'], protocol: 'tap', suite: 'full')
 test('runs-audit-table-all', find_program('runs/audit/table'), args: [spacelike, 'turn-120'], protocol: 'tap', suite: 'full')
 
 # The event queue compared with its reference.

@@ -79,11 +79,11 @@ void waits_mark(struct run_requests *requests, const struct run_stops *stops, co
             const struct request_list *list = &requests->of[region][access];
             const struct request_list *judged = access == ACCESS_READ ? &requests->judged[region] : NULL;
             mark_stalled(list, faults);
-            for (uint32_t i = 0; i < faults->count; i++) {
-                mark_blocked(list, faults->items[i]);
-            }
             for (uint32_t i = 0; i < cuts->count && list->count > 0; i++) {
                 mark_held(list, judged, &stops->of_cell[region][access], cuts->items[i]);
+            }
+            for (uint32_t i = 0; i < faults->count; i++) {
+                mark_blocked(list, faults->items[i]);
             }
         }
     }
