@@ -101,14 +101,17 @@ bool orders_by_clocks(const struct system_config *system) {
                         "timestamps=client|coordinator");
 }
 
+static bool claims_fresh_reads(const struct scenario *scenario) {
+    return claimed_holds(scenario, "linearizable") || quorums_always_overlap(scenario);
+}
+
 bool freshness_needs_clocks(const struct scenario *scenario, const struct system_config *system) {
     bool has_leases = reads_under_lease(system);
     for (uint32_t i = 0; i < system->use_count && system->model->home != NULL; i++) {
         has_leases |=
             system->uses[i].system != UINT32_MAX && reads_under_lease(&scenario->systems[system->uses[i].system]);
     }
-    const bool is_fresh = claimed_holds(scenario, "linearizable") || quorums_always_overlap(scenario);
-    return (has_leases || orders_by_clocks(system)) && is_fresh;
+    return (has_leases || orders_by_clocks(system)) && claims_fresh_reads(scenario);
 }
 
 /* A store of quorums claims that sessions read their own writes only if every read meets every write. */
@@ -135,12 +138,12 @@ struct phrase stale_reason_of(const struct scenario *scenario) {
     if (traits_apply(&traits, "fanout=push|hybrid|rates")) {
         return phrase_of("a post is pushed after it is acknowledged");
     }
-    if (claimed_holds(scenario, "linearizable") || quorums_always_overlap(scenario)) {
+    if (claims_fresh_reads(scenario)) {
         return phrase_of("the guarantee does not cover these clocks, disks or dependencies");
     }
     struct scenario calm = *scenario;
     calm.fault_count = 0;
-    if (claimed_holds(&calm, "linearizable") || quorums_always_overlap(&calm)) {
+    if (claims_fresh_reads(&calm)) {
         return phrase_of("the guarantee does not cover the scenario's faults");
     }
     return phrase_of("these settings do not guarantee fresh reads (see spacelike explain %s)", system->model->name);
