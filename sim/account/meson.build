@@ -38,6 +38,7 @@ sources = [
   'service/normal.c',
   'service/pairs.c',
   'service/periods.c',
+  'service/received.c',
   'service/recovery.c',
   'service/requests.c',
   'service/setting.c',

@@ -342,6 +342,7 @@ struct workload_counts measures_workload(const struct measures *measures, uint32
         struct tally_choice choice = lazy_clients(measures, &filter);
         struct tally_counts counts = tally_count(&choice);
         sum.count += counts.count;
+        sum.ok += counts.ok;
         sum.changes += counts.changes;
     }
     return sum;

@@ -140,7 +140,7 @@ bool measures_value_in(const struct measures *measures, uint32_t region, const c
 
 /* The operations of a workload in the whole run. */
 struct workload_counts {
-    uint64_t count, changes; /* as operation_changes says */
+    uint64_t count, ok, changes; /* as operation_changes says */
 };
 struct workload_counts measures_workload(const struct measures *measures, uint32_t workload);
 bool measures_has_kind(const struct measures *measures, enum operation_kind kind); /* some client invoked one */

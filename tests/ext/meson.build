@@ -339,6 +339,7 @@ scripts += [
   'ext/models/salted_total',
   'ext/measured/measured',
   'ext/services/guesses',
+  'ext/services/lost_stores',
   'ext/services/mended',
   'ext/services/checks',
   'ext/services/mistakes',

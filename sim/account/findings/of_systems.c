@@ -1,8 +1,8 @@
 /* Findings about the state of the systems: what is full, unused, halted, behind or without a leader. */
 #include "sim/account/findings/detectors.h"
 
+#include "sim/account/service/received.h"
 #include "sim/base/memory.h"
-#include "sim/caller/node_calls.h"
 #include "sim/machine/disk/copy.h"
 #include "sim/machine/halted.h"
 #include "sim/machine/inspect/usage.h"
@@ -136,32 +136,6 @@ static bool is_kept_down_by_retries(const struct inquiry *inquiry) {
 
 /* ---- Systems that get no requests ---- */
 
-/* Requests and writes that a system received. */
-struct received {
-    uint64_t calls, changes;
-};
-
-static void count_clients(const struct run *run, struct received *received) {
-    for (uint32_t i = 0; i < run->scenario->workload_count; i++) {
-        struct workload_counts counts = measures_workload(run->measures, i);
-        received[run->scenario->workloads[i].target].calls += counts.count;
-        received[run->scenario->workloads[i].target].changes += counts.changes;
-    }
-}
-
-static void count_systems(const struct run *run, struct received *received) {
-    for (uint32_t s = 0; s < run->scenario->system_count; s++) {
-        const struct system_config *system = &run->scenario->systems[s];
-        for (uint32_t i = 0; i < system->use_count; i++) {
-            if (system->uses[i].policy != NULL && system->uses[i].system != UINT32_MAX) {
-                struct node_call_counts counts = node_calls_counts(run->cluster, s, i);
-                received[system->uses[i].system].calls += counts.calls;
-                received[system->uses[i].system].changes += counts.changes;
-            }
-        }
-    }
-}
-
 /*
  * Whether a system is known to forward its requests to this dependency. That is not known if keys are spread over
  * several systems, or if the model calls the dependency for its own purposes, depending on its parameters.
@@ -172,40 +146,35 @@ static bool is_passed_on(const struct system_config *system, uint32_t use) {
 }
 
 /* Warns if a system got requests, but its dependency got none. */
-static bool check_use(const struct run *run, const struct received *received, uint32_t system, uint32_t used,
-                      struct findings *findings) {
+static bool check_use(const struct run *run, uint32_t system, uint32_t used, struct findings *findings) {
+    const struct received caller = received_by(run, system), called = received_by(run, used);
     const struct system_config *systems = run->scenario->systems;
     const struct model *model = systems[used].model;
     bool is_store =
         model->peek != NULL && (model->uses == NULL || model->has_leader) && (model->operations & 1u << OP_WRITE) != 0;
-    const bool is_idle = received[used].calls == 0;
-    if (!is_idle && (!is_store || received[used].changes > 0 || received[system].changes == 0)) {
+    const bool is_idle = called.calls == 0;
+    if (caller.calls == 0 || (!is_idle && (!is_store || called.changes > 0 || caller.changes == 0))) {
         return false;
     }
-    findings_add_detail(
-        findings, FINDING_UNUSED_SYSTEM, systems[used].name,
-        phrase_of("%s never got a %s, although %s uses it and got %s", systems[used].name,
-                  is_idle ? "request" : "write", systems[system].name,
-                  phrase_count((double)(is_idle ? received[system].calls : received[system].changes)).text));
+    findings_add_detail(findings, FINDING_UNUSED_SYSTEM, systems[used].name,
+                        phrase_of("%s never got a %s, although %s uses it and got %s", systems[used].name,
+                                  is_idle ? "request" : "write", systems[system].name,
+                                  phrase_count((double)(is_idle ? caller.calls : caller.changes)).text));
     return true;
 }
 
 static void add_unused_systems(const struct run *run, struct findings *findings) {
     uint32_t count = run->scenario->system_count;
-    struct received *received = memory_new(count, sizeof *received);
     bool *is_told = memory_new(count, sizeof *is_told);
-    count_clients(run, received);
-    count_systems(run, received);
     for (uint32_t s = 0; s < count; s++) {
         const struct system_config *system = &run->scenario->systems[s];
-        for (uint32_t i = 0; i < system->use_count && received[s].calls > 0; i++) {
+        for (uint32_t i = 0; i < system->use_count; i++) {
             uint32_t used = system->uses[i].system;
             if (is_passed_on(system, i) && !is_told[used]) {
-                is_told[used] = check_use(run, received, s, used, findings);
+                is_told[used] = check_use(run, s, used, findings);
             }
         }
     }
-    free(received);
     free(is_told);
 }
 
@@ -213,7 +182,6 @@ static void add_unused_systems(const struct run *run, struct findings *findings)
 
 /* A store that has never written to a disk has nothing to read after a crash. Copies on other nodes may refill it. */
 static struct phrase empty_restart_words(const struct run *run) {
-    const struct traffic *traffic = cluster_traffic_of_systems(run->cluster);
     for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
         const struct fault_occurrence *it = cluster_occurrence(run->cluster, i);
         const bool restarts = fault_does(run, it, HARM_DOWN) && it->end < run->ended && it->nodes > 0;
@@ -221,7 +189,7 @@ static struct phrase empty_restart_words(const struct run *run) {
             const uint32_t system = cluster_system_of(run->cluster, it->targets[k]);
             const struct model *model = run->scenario->systems[system].model;
             const bool is_store = model->peek != NULL && (model->operations & 1u << OP_WRITE) != 0;
-            if (is_store && model->check_system == NULL && traffic[system].disk_writes == 0) {
+            if (is_store && model->check_system == NULL && received_stays_in_memory(run, system)) {
                 return phrase_of("at %s, %s restarts empty, because it keeps nothing on disk",
                                  phrase_clock(it->end).text, node_words(run, it->targets[k]).text);
             }

@@ -1,6 +1,7 @@
 #include "sim/account/service/causes.h"
 
 #include "sim/account/additions.h"
+#include "sim/account/service/received.h"
 #include "sim/base/memory.h"
 #include "sim/check/progress/majority.h"
 #include "sim/run/verdict/claimed.h"
@@ -32,16 +33,22 @@ static bool is_hit(const struct strikes *strikes, node_id node, struct interval 
 
 /* ---- Lost data ---- */
 
+/* A balancer, a router or a cache accepts writes too, but passes them on. */
 static bool is_store(const struct system_config *system) {
-    return (system->model->operations & 1u << OP_WRITE) != 0 && system->model->home == NULL;
+    for (const struct model_use *use = system->model->uses; use != NULL && use->name != NULL; use++) {
+        if (use->is_passed_on) {
+            return false;
+        }
+    }
+    return (system->model->operations & 1u << OP_WRITE) != 0;
 }
 
 /* Whether it takes data that its targets may have acknowledged. A crash usually drops only what they have not. */
-static bool destroys(const struct run *run, const struct fault_occurrence *it, uint32_t system, bool *destroys_all) {
+static bool destroys(const struct run *run, const struct fault_occurrence *it, uint32_t system, bool is_in_memory,
+                     bool *destroys_all) {
     const enum fault_kind kind = run->scenario->faults[it->fault].kind;
     const bool is_crash = kind == FAULT_CRASH || kind == FAULT_TORN_WRITE;
-    const bool has_no_disk = cluster_traffic_of_systems(run->cluster)[system].disk_writes == 0;
-    *destroys_all = kind == FAULT_LOSE_DISK || kind == FAULT_REPLACE || (is_crash && has_no_disk);
+    *destroys_all = kind == FAULT_LOSE_DISK || kind == FAULT_REPLACE || (is_crash && is_in_memory);
     if (*destroys_all) {
         return true;
     }
@@ -72,7 +79,7 @@ static double least_refill_s(const struct scenario *scenario, const struct syste
 
 /* Only those nodes count that are still down when `last` strikes, or cannot have their data again by then. */
 static void add_loss_at(const struct strikes *strikes, const struct fault_occurrence *last, uint32_t index,
-                        struct period_causes *causes) {
+                        bool is_in_memory, struct period_causes *causes) {
     const struct system_config *system = &strikes->run->scenario->systems[index];
     const double refill_s = least_refill_s(strikes->run->scenario, system);
     uint32_t harmed = 0, emptied = 0;
@@ -86,7 +93,7 @@ static void add_loss_at(const struct strikes *strikes, const struct fault_occurr
             if (it->start > last->start || !(overlaps || is_recent) || !fault_hits_node(it, node)) {
                 continue;
             }
-            if (destroys(strikes->run, it, index, &destroys_all) && (overlaps || destroys_all)) {
+            if (destroys(strikes->run, it, index, is_in_memory, &destroys_all) && (overlaps || destroys_all)) {
                 is_harmed = true;
                 is_empty = is_empty || destroys_all;
             }
@@ -105,23 +112,55 @@ static void add_loss(const struct strikes *strikes, uint32_t system, struct peri
             return;
         }
     }
-    for (uint32_t i = 0; i < strikes->count && is_store(&strikes->run->scenario->systems[system]); i++) {
+    const bool is_in_memory = received_stays_in_memory(strikes->run, system);
+    for (uint32_t i = 0; i < strikes->count; i++) {
         bool destroys_all;
-        if (destroys(strikes->run, strikes->items[i], system, &destroys_all)) {
-            add_loss_at(strikes, strikes->items[i], system, causes);
+        if (destroys(strikes->run, strikes->items[i], system, is_in_memory, &destroys_all)) {
+            add_loss_at(strikes, strikes->items[i], system, is_in_memory, causes);
         }
     }
 }
 
-/* Routers and feeds keep their data in the systems that they use. */
-static void add_losses(const struct strikes *strikes, uint32_t target, struct period_causes *causes) {
-    const struct system_config *system = &strikes->run->scenario->systems[target];
-    add_loss(strikes, target, causes);
-    for (uint32_t i = 0; i < system->use_count && !is_store(system); i++) {
-        if (system->uses[i].system != UINT32_MAX) {
-            add_loss(strikes, system->uses[i].system, causes);
+/* A helper that the model can do without, such as a feed's cache, has no data of the clients. */
+static bool may_hold_data(const struct system_config *system, uint32_t use) {
+    if (system->uses[use].system == UINT32_MAX || system->model->uses == NULL) {
+        return false;
+    }
+    const struct model_use *row = model_use_at(system->model, use);
+    return row->is_passed_on || !row->is_optional || text_is_same(row->name, "*");
+}
+
+/* Any system but a store keeps its data in the systems that it uses. `is_seen` has a flag for each system. */
+static void add_losses(const struct strikes *strikes, uint32_t index, bool *is_seen, struct period_causes *causes) {
+    const struct system_config *system = &strikes->run->scenario->systems[index];
+    if (is_seen[index]) {
+        return;
+    }
+    is_seen[index] = true;
+    if (is_store(system)) {
+        add_loss(strikes, index, causes);
+        return;
+    }
+    for (uint32_t i = 0; i < system->use_count; i++) {
+        if (may_hold_data(system, i)) {
+            add_losses(strikes, system->uses[i].system, is_seen, causes);
         }
     }
+}
+
+/* No client calls a service that only consumes messages, but the stores behind it count too. */
+static void add_all_losses(const struct strikes *strikes, struct period_causes *causes) {
+    const struct scenario *scenario = strikes->run->scenario;
+    bool *is_seen = memory_new(scenario->system_count, sizeof *is_seen);
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        add_losses(strikes, scenario->workloads[i].target, is_seen, causes);
+    }
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        if (!is_store(&scenario->systems[i])) {
+            add_losses(strikes, i, is_seen, causes);
+        }
+    }
+    free(is_seen);
 }
 
 /* ---- Failovers ---- */
@@ -214,7 +253,7 @@ struct period_causes causes_find(const struct run *run, const struct choice_sett
         }
     }
     if (setting->nouns[ACCESS_WRITE].text[0] != '\0') {
-        add_losses(&strikes, scenario->workloads[0].target, &causes);
+        add_all_losses(&strikes, &causes);
     }
     causes.is_short_failover = is_short_failover(&strikes, &scenario->systems[scenario->workloads[0].target]);
     causes.detours = run->options.is_lean ? 0 : find_detours(&strikes, setting, time);
