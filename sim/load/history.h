@@ -20,6 +20,8 @@ enum page_fate {
     PAGE_AUDITED  /* like PAGE_KEPT, for a page loaded after the quiet period */
 };
 
+enum { OPERATION_NOT_SENT = UINT16_MAX }; /* it has ended with REASON_NOT_SENT */
+
 struct operation {
     sim_time invoked;
     sim_time completed; /* for OUTCOME_INFO: the deadline if the operation timed out, or SIM_NEVER if it never ended */
@@ -38,7 +40,7 @@ struct operation {
     uint16_t workload; /* index of the workload in the scenario */
     /* For a read of a staleness workload: its position in `after`, from 1; for a page load, or a read of a counter or
      * set: enum page_fate; for a request to an endpoint: `endpoint` of the request; for a receive: how often the
-     * consumer has crashed before. */
+     * consumer has crashed before. For any failure, it may be OPERATION_NOT_SENT. */
     uint16_t offset;
     /* Number of page loads that this one represents, if the history holds only a random sample; 0: only itself. */
     uint16_t stands_for;

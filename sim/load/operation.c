@@ -223,8 +223,9 @@ void load_on_end(void *context, const struct call *call, const struct reply *rep
                            : reply->status == REPLY_FAIL ? OUTCOME_FAIL
                                                          : OUTCOME_INFO;
     const bool is_refused = outcome == OUTCOME_FAIL && reply->reason == REASON_RATE_LIMIT && invocation.is_above_quota;
+    const bool is_not_sent = outcome == OUTCOME_FAIL && reply->reason == REASON_NOT_SENT;
     load->ended.ok += outcome == OUTCOME_OK;
-    load->ended.fail += outcome == OUTCOME_FAIL && !is_refused;
+    load->ended.fail += outcome == OUTCOME_FAIL && !is_refused && !is_not_sent;
     load->ended.aborted += outcome == OUTCOME_FAIL && is_abort(reply);
     load->ended.unknown += outcome == OUTCOME_INFO;
     if (outcome != OUTCOME_OK && cluster_occurrence_count(load->cluster) == 0) {
@@ -235,9 +236,10 @@ void load_on_end(void *context, const struct call *call, const struct reply *rep
     operation->attempts = load_attempts(call);
     operation->result = reply->value;
     operation->expected = reply->is_rejected || is_refused ? 1 : operation->expected;
+    operation->offset = is_not_sent ? OPERATION_NOT_SENT : operation->offset;
     operation->served_by = reply->from;
     operation->completed = world_now(load->world);
-    if (outcome != OUTCOME_OK && load->on_failure != NULL) {
+    if (outcome != OUTCOME_OK && !is_not_sent && load->on_failure != NULL) {
         load->on_failure(load->on_failure_context, call, reply);
     }
     if (operation->kind == OP_TRANSACTION) {

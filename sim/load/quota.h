@@ -25,4 +25,10 @@ static inline bool quota_has_refused(const struct operation *operation) {
     return operation->kind == OP_REQUEST && operation->outcome == OUTCOME_FAIL && operation->expected != 0;
 }
 
+/* Metrics of service leave out these requests, and those that no system was asked. */
+static inline bool operation_is_left_out(const struct operation *operation) {
+    return quota_has_refused(operation) ||
+           (operation->outcome == OUTCOME_FAIL && operation->offset == OPERATION_NOT_SENT);
+}
+
 #endif

@@ -134,7 +134,7 @@ static void take_operation(struct pass *pass, const struct measures *measures, c
         subject.is_foreign = home != keys->homes[subject.region];
     }
     tally_add_operation(pass->tally, subject, &measures->evidence, operation, is_fresh);
-    if (!pass->is_complete && !quota_has_refused(operation) &&
+    if (!pass->is_complete && !operation_is_left_out(operation) &&
         operation->invoked >= measures->evidence.config->warmup &&
         evidence_is_counted(&measures->evidence, operation->kind, operation->workload)) {
         uint32_t all = feed_sample_weight(operation);

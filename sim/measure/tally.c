@@ -260,7 +260,7 @@ void tally_add_operation(struct tally *tally, struct tally_subject subject, cons
     struct group *group = group_of(tally, subject, BOOKED_ONCE);
     struct slice *slice = slice_at(tally, group, operation->invoked);
     slice->last_completed = operation->completed > slice->last_completed ? operation->completed : slice->last_completed;
-    if (!quota_has_refused(operation)) {
+    if (!operation_is_left_out(operation)) {
         const struct wait wait = {operation->invoked, operation->completed, operation->outcome == OUTCOME_OK};
         waits_add(&group->waits, wait, tally->outage_after);
     }

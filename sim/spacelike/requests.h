@@ -70,7 +70,8 @@ enum reply_reason {
     REASON_NO_LEADER,
     REASON_BREAKER,
     REASON_RATE_LIMIT, /* a rate limiter has refused it */
-    REASON_FORGOTTEN   /* register_apply can no longer tell whether it has applied the request */
+    REASON_FORGOTTEN,  /* register_apply can no longer tell whether it has applied the request */
+    REASON_NOT_SENT    /* the protocol of a program cannot express it, so the program has not failed */
 };
 
 enum reply_status {

@@ -162,7 +162,8 @@ static bool is_inexpressible(const struct request *request) {
 
 void clients_request(struct program_state *state, const struct request *request) {
     if (is_inexpressible(request)) {
-        node_reply(state->node, request, (struct reply){.status = REPLY_FAIL, .hint = NODE_NONE});
+        node_reply(state->node, request,
+                   (struct reply){.status = REPLY_FAIL, .hint = NODE_NONE, .reason = REASON_NOT_SENT});
     } else {
         ask(state, request, (int64_t)request->token - 1);
     }
@@ -337,7 +338,9 @@ static struct reply reply_to_error(const struct request *request, const cJSON *b
     if (request->kind == OP_READ && code == ERROR_NO_KEY) {
         return (struct reply){.status = REPLY_OK, .value = 0, .is_unwritten = true};
     }
-    return (struct reply){.status = protocol_is_definite(code) ? REPLY_FAIL : REPLY_UNKNOWN, .hint = NODE_NONE};
+    return (struct reply){.status = protocol_is_definite(code) ? REPLY_FAIL : REPLY_UNKNOWN,
+                          .hint = NODE_NONE,
+                          .reason = code == ERROR_CONFLICT ? REASON_CONFLICT : REASON_UNTOLD};
 }
 
 static bool is_well_formed(struct program_state *state, const struct open_request *open, const cJSON *body) {

@@ -35,7 +35,7 @@ sim_time budget_window(const struct objective_config *objective, uint32_t alarm,
 /* ---- Answers ---- */
 
 bool budget_is_bad(const struct objective_config *objective, const struct operation *operation) {
-    return (operation->outcome != OUTCOME_OK && !quota_has_refused(operation)) ||
+    return (operation->outcome != OUTCOME_OK && !operation_is_left_out(operation)) ||
            (objective->within > 0 && operation->completed - operation->invoked > objective->within);
 }
 

@@ -61,7 +61,8 @@ static bool is_isolated(const struct cluster_config *config, uint32_t place) {
 
 /* A compare-and-set that finds another value, and a request over its quota, get the reply that they should. */
 static bool is_answered(const struct measures *measures, const struct operation *operation) {
-    return operation->outcome == OUTCOME_OK || quota_has_refused(operation) || measures_is_served(measures, operation);
+    return operation->outcome == OUTCOME_OK || operation_is_left_out(operation) ||
+           measures_is_served(measures, operation);
 }
 
 static void take_request(const struct measures *measures, struct request_group *group,

@@ -17,7 +17,7 @@ enum operation_answer operations_answer(const struct evidence *evidence, const s
     if (operation->outcome == OUTCOME_INFO && operation->completed == SIM_NEVER && deadline > evidence->ended) {
         return ANSWER_OPEN;
     }
-    if (quota_has_refused(operation)) {
+    if (operation_is_left_out(operation)) {
         return ANSWER_REFUSED;
     }
     return operation->outcome == OUTCOME_OK && operation->completed <= deadline ? ANSWER_SERVED : ANSWER_NONE;

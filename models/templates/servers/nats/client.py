@@ -7,7 +7,7 @@ import json
 from ctypes import byref, c_char_p, c_int64, c_void_p
 from typing import Any, Callable, Dict, List, Optional, Tuple
 
-from adapter import DIFFERENT, MISSING, Refused, Reply, connection, hosts, serve
+from adapter import DIFFERENT, MISSING, Conflict, Reply, connection, hosts, serve
 
 NO_MESSAGE, WRONG_SEQUENCE = 10037, 10071  # error codes of JetStream
 library = ctypes.CDLL("libnats.so")
@@ -45,7 +45,7 @@ def request(subject: str, body: Any, after: Optional[int] = None) -> Any:
         library.natsMsg_Destroy(reply)
     code = result.get("error", {"err_code": NO_MESSAGE}).get("err_code")
     if code != NO_MESSAGE:
-        raise (Refused if code == WRONG_SEQUENCE else OSError)(result["error"])
+        raise (Conflict if code == WRONG_SEQUENCE else OSError)(result["error"])
     return result
 
 

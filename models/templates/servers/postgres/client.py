@@ -5,7 +5,7 @@ from typing import Any, Dict, List, Optional, Tuple
 
 import psycopg2
 import psycopg2.extensions
-from adapter import DIFFERENT, MISSING, Refused, Reply, connection, hosts, serve
+from adapter import DIFFERENT, MISSING, Conflict, Reply, connection, hosts, serve
 
 LIST = "select elements from lists where key = %s"
 APPEND = """insert into lists values (%s, array[%s]) on conflict (key) do update set elements = lists.elements || excluded.elements
@@ -31,7 +31,7 @@ def commit(*statements: Tuple[Any, ...]) -> List[Any]:
                 cursor.execute(text, arguments)
                 results.append((cursor.fetchone() or [None])[0])
     except psycopg2.extensions.TransactionRollbackError as error:
-        raise Refused(str(error).splitlines()[0]) from error
+        raise Conflict(str(error).splitlines()[0]) from error
     return results
 
 

@@ -5,7 +5,7 @@ import json
 import sys
 from typing import Any, Dict, List, Optional, Tuple
 
-from adapter import DIFFERENT, MISSING, Refused, Reply, apply, hosts, serve
+from adapter import DIFFERENT, MISSING, Conflict, Reply, apply, hosts, serve
 from kazoo.client import KazooClient
 from kazoo.exceptions import BadVersionError, NoNodeError
 
@@ -54,7 +54,7 @@ def cas(key: int, old: int, new: int) -> Reply:
     try:
         on(store.set_async, f"/{key}", b"%d" % new, version)
     except BadVersionError as error:
-        raise Refused("the register has changed") from error
+        raise Conflict("the register has changed") from error
     return {}
 
 
@@ -67,7 +67,7 @@ def txn(txn: List[List[Any]]) -> Reply:
     for key in apply(txn, lists):
         batch.set_data(f"/list-{key}", json.dumps(lists[key]).encode())
     if any(isinstance(result, Exception) for result in batch.commit_async().get(timeout=1)):
-        raise Refused("a list has changed")
+        raise Conflict("a list has changed")
     return {"txn": txn}
 
 

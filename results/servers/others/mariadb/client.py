@@ -4,7 +4,7 @@ import sys
 from typing import Any, List
 
 import pymysql
-from adapter import Refused, Reply, connection, hosts, serve
+from adapter import Conflict, Reply, connection, hosts, serve
 
 DEADLOCK = 1213
 APPEND = "insert into lists values (%s, %s) on duplicate key update elements = concat(elements, ' ', values(elements))"
@@ -26,7 +26,7 @@ def txn(txn: List[List[Any]]) -> Reply:
                 cursor.execute("select elements from lists where name = %s", step[1:2])
                 step[2] = list(map(int, (cursor.fetchone() or [""])[0].split()))
     except pymysql.OperationalError as error:
-        raise Refused(error) if error.args[0] == DEADLOCK else error
+        raise Conflict(error) if error.args[0] == DEADLOCK else error
     link.commit()
     return {"txn": txn}
 

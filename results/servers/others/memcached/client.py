@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from adapter import DIFFERENT, MISSING, Refused, Reply, connection, hosts, serve
+from adapter import DIFFERENT, MISSING, Conflict, Reply, connection, hosts, serve
 from pymemcache.client.base import Client
 
 
@@ -25,7 +25,7 @@ def cas(key: int, old: int, new: int) -> Reply:
     if value is None or int(value) != old:
         return DIFFERENT
     if not store().cas(str(key), new, version):
-        raise Refused("the register has changed")
+        raise Conflict("the register has changed")
     return {}
 
 
