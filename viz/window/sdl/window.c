@@ -364,6 +364,9 @@ static void press(struct screen *screen, const SDL_KeyboardEvent *event) {
 
 /* True: the next input needs a new picture, because its targets may have changed. */
 static bool handle_event(struct screen *screen, const SDL_Event *event) {
+    if (event->type != SDL_MOUSEMOTION) {
+        move(screen); /* before the event changes what the picture's targets stand for */
+    }
     switch (event->type) {
     case SDL_QUIT:
         screen->is_open = screen->is_closing && player_asks_before_leaving(screen->player);
@@ -389,7 +392,6 @@ static bool handle_event(struct screen *screen, const SDL_Event *event) {
         screen->is_dragging = true;
         return true;
     case SDL_MOUSEBUTTONUP:
-        move(screen);
         player_release(screen->player, screen->canvas);
         screen->is_dragging = false;
         return true;
@@ -457,7 +459,9 @@ bool window_progress(void *context, const struct run_progress *progress) {
     SDL_PumpEvents();
     while (screen->is_open &&
            (SDL_HasEvents(SDL_FIRSTEVENT, SDL_LASTEVENT) || screen_now_ms() - screen->ticked_at > PROGRESS_MS)) {
-        handle_events(screen);
+        if (!player_has_news(screen->player)) { /* otherwise the targets are those of an old picture */
+            handle_events(screen);
+        }
         show_frame(screen);
         screen->ticked_at = screen_now_ms();
     }
