@@ -15,6 +15,7 @@
 #include "sim/ext/teaching/practice/guess.h"
 #include "sim/format/json_write.h"
 #include "sim/host/stop.h"
+#include "sim/measure/cut_off.h"
 #include "sim/measure/metric.h"
 #include "sim/statistics/statistics.h"
 
@@ -61,7 +62,7 @@ static struct scenario *read_row(const struct course_row *row, uint64_t seed) {
 
 /*
  * Runs a scenario once and gets a value for each column, unless the command was interrupted. `seed` 0 means the
- * scenario's own seed.
+ * scenario's own seed. A latency that failed requests reach is infinite.
  */
 static enum exit_status measure(const struct course_row *row, const struct course_column *columns, uint64_t seed,
                                 double *values) {
@@ -78,8 +79,10 @@ static enum exit_status measure(const struct course_row *row, const struct cours
         const char *name = columns[i].window != NULL ? columns[i].window : "all";
         const struct window *window =
             strcmp(name, COURSE_LAST) == 0 ? &in_the_end : measures_find_window(run->measures, name);
-        if (window == NULL || !measures_value(run->measures, columns[i].metric, window, &values[i])) {
+        if (window == NULL) {
             values[i] = NAN;
+        } else if (!measures_value(run->measures, columns[i].metric, window, &values[i])) {
+            values[i] = measures_cut_off(run->measures, columns[i].metric, window).failed_share > 0 ? INFINITY : NAN;
         }
     }
     enum exit_status status = exit_of_verdict(run->verdict);
@@ -91,6 +94,12 @@ static enum exit_status measure(const struct course_row *row, const struct cours
 /* The mean and, if the runs differ, half the width of its confidence interval. */
 static void add_mean(struct table *table, const char *metric, const double *values, uint32_t count) {
     char mean[40], reach[40];
+    for (uint32_t i = 0; i < count; i++) {
+        if (isinf(values[i])) {
+            table_cell(table, "too many fail");
+            return;
+        }
+    }
     struct estimate estimate = statistics_mean_t(values, count, 0.95);
     metric_print(mean, sizeof mean, metric, estimate.value);
     if (count > 1 && estimate.high > estimate.value) {
@@ -122,7 +131,7 @@ static enum exit_status add_row(struct table *table, const struct course_row *ro
         }
     }
     if (guessed->row == row) {
-        guessed->measured = values[guessed->column][0];
+        guessed->measured = isinf(values[guessed->column][0]) ? (double)NAN : values[guessed->column][0];
     }
     table_cell(table, "%s", row->what);
     for (int i = 0; columns[i].title != NULL; i++) {
