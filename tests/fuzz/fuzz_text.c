@@ -39,7 +39,7 @@ static void check_quoted_again(const struct csv_row *row, const char *text) {
     }
     csv_read_row(&(const char *){line.bytes}, csv_separator(line.bytes), &again);
     require(again.width == row->width && again.open_quote == NULL, "a quoted row has as many cells", text);
-    for (uint32_t i = 0; i < row->count && text_is_utf8(line.bytes, line.length, &(size_t){0}); i++) {
+    for (uint32_t i = 0; i < row->count && text_is_utf8(text, strlen(text), &(size_t){0}); i++) {
         require(strcmp(csv_text(&again, i), csv_text(row, i)) == 0, "a quoted cell is read back", text);
     }
     csv_row_free(&again);
