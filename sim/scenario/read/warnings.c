@@ -8,6 +8,7 @@
 #include "sim/scenario/read/additions.h"
 #include "sim/scenario/read/unused_parameters.h"
 #include "sim/scenario/real_server.h"
+#include "sim/scenario/results.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -148,6 +149,13 @@ static bool is_inherited(const struct reader *reader, const cJSON *system, const
            (like != NULL && place.file == of_like.file && place.line == of_like.line && place.column == of_like.column);
 }
 
+/* A hunt draws each parameter by itself, so its user has not chosen them. */
+static bool is_drawn(const struct reader *reader, const cJSON *item) {
+    const char *answer = cJSON_GetStringValue(json_get(reader->source->tree, "answer"));
+    return answer != NULL && strncmp(answer, FOUND_BY_HUNT, strlen(FOUND_BY_HUNT)) == 0 &&
+           !reader->source->problems.files[json_place_of(&reader->source->places, item).file].is_option;
+}
+
 /* A challenge also has settings for the designs that its options lead to. */
 static void doubt_parameters(const struct reader *reader, const struct system_config *system, struct text *doubts) {
     const cJSON *item = json_get(json_get(reader->source->tree, "systems"), system->name);
@@ -157,7 +165,7 @@ static void doubt_parameters(const struct reader *reader, const struct system_co
     for (const struct parameter *it = system->model->parameters; it != NULL && it->name != NULL; it++) {
         const cJSON *given = common_name_given(json_get(item, "params"), system->model->name, it->name);
         int length = 0;
-        const char *condition = given != NULL && !is_inherited(reader, item, given)
+        const char *condition = given != NULL && !is_inherited(reader, item, given) && !is_drawn(reader, given)
                                     ? unused_parameter_condition(system, it, given, &length)
                                     : NULL;
         if (condition != NULL) {
