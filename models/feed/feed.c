@@ -176,7 +176,7 @@ static const struct model_metric metrics[] = {
     {NULL, NULL},
 };
 static const struct metric_story stories[] = {
-    {FEED_WRITES, "{system} writes each post to up to {peak} timelines"},
+    {FEED_WRITES, "{system} copies a post into as many as {peak} timelines"},
     {0, NULL},
 };
 

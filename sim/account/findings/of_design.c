@@ -79,7 +79,7 @@ static void add_election_quorum(struct findings *findings, const struct scenario
     }
     if (names.text[0] != '\0') {
         findings_add_detail(findings, FINDING_CANNOT_ELECT, system->name,
-                            phrase_of("an election needs %u of %u nodes, so there is none without %s", needed,
+                            phrase_of("an election needs %u of %u nodes, so no leader is elected if %s is lost", needed,
                                       system->nodes, names.text));
     }
 }
