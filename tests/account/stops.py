@@ -101,17 +101,17 @@ def leave_out_unserved(cells, stops, start, end, following):
             it.left_out |= stop.left_out
 
 
-def hold(cells, stops, start, end, timeout):
+def hold(cells, stops, start, end, timeout, is_closed):
     """Marks the requests that wait for this partition to heal."""
     lasting = lasting_of(stops, start, end)
     for cell, own in cells.items():
-        usual = median_low([it.end - it.start for it in own if it.ok and it.start >= (start + end) / 2 and it.end < end] or [0])
+        usual = (max if is_closed else median_low)([it.end - it.start for it in own if it.ok and it.start >= (start + end) / 2 and it.end < end] or [0])
         for it in own:
             if it.start < end <= it.end and (it.ok or it.is_open) and not it.has_waited:
                 it.has_waited = it.is_held = cell in lasting or (is_overdue(it) and it.end - it.start > max(timeout, 1.2 * usual))
 
 
-def mark(requests, twin, faults, cuts, timeout):
+def mark(requests, twin, faults, cuts, timeout, is_closed):
     """Sets `is_like_twin`, `has_waited` and `is_held`. Returns the stops of all regions, by `is_read`; None has both kinds.
     Those of a cell are there by (region, is_read)."""
     find_dues(requests, twin)
@@ -127,7 +127,7 @@ def mark(requests, twin, faults, cuts, timeout):
         for it in (it for stop in own if stop.length() >= OUTAGE for it in stop.in_flight(members)):
             it.has_waited = it.is_open or (it.ok and any(it.start < end and it.end > start for start, end in faults))
     for start, end in cuts:
-        hold(cells, stops, start, end, timeout)
+        hold(cells, stops, start, end, timeout, is_closed)
     return outages | stops
 
 

@@ -27,8 +27,8 @@ static void mark_blocked(const struct request_list *whole, struct interval fault
     }
 }
 
-/* The median time of the requests served in the second half of the cut, and so after a failover; 0: none is. */
-static sim_time find_median_time(const struct request_list *list, struct interval cut) {
+/* A quantile of the times of the requests served in the second half of the cut, and so after a failover; 0: none is. */
+static sim_time find_usual_time(const struct request_list *list, struct interval cut, uint32_t permille) {
     const sim_time middle = cut.from + (cut.until - cut.from) / 2;
     int64_t *times = memory_new(list->count, sizeof *times);
     uint32_t count = 0;
@@ -37,9 +37,9 @@ static sim_time find_median_time(const struct request_list *list, struct interva
             times[count++] = it->completed - it->invoked;
         }
     }
-    const sim_time median = count > 0 ? quantile_of(times, count, 500) : 0;
+    const sim_time usual = count > 0 ? quantile_of(times, count, permille) : 0;
     free(times);
-    return median;
+    return usual;
 }
 
 static void hold_judged(const struct request_list *judged, const struct noted_request *read) {
@@ -50,17 +50,19 @@ static void hold_judged(const struct request_list *judged, const struct noted_re
 }
 
 /* Some requests are in flight at any moment, and a detour can make them late. So a request has waited for the heal only
- * if its cell has stopped, or if it times out and is clearly slower than most that are served. `judged` may be NULL. */
+ * if its cell has stopped, or if it times out and is clearly slower than most that are served. A closed client
+ * spends most of its time in its slowest requests, so there it must be slower than all. `judged` may be NULL. */
 static void mark_held(const struct request_list *whole, const struct request_list *judged, const struct stops *stops,
                       struct interval cut) {
     assert(cut.from < cut.until);
     const struct request_list list = request_list_around(whole, cut);
     const bool has_stopped = stops_find_lasting(stops, cut) != NULL;
-    const double limit = CLEARLY_SLOWER * (double)find_median_time(&list, cut);
+    const sim_time median = find_usual_time(&list, cut, 500), slowest = find_usual_time(&list, cut, 1000);
     for (struct noted_request *it = list.items; it < list.items + list.count; it++) {
         if (it->completed < cut.until || it->has_failed || it->has_waited) {
             continue;
         }
+        const double limit = CLEARLY_SLOWER * (double)(it->is_closed ? slowest : median);
         const bool is_slow =
             it->has_timed_out && request_is_overdue(it) && (double)(it->completed - it->invoked) > limit;
         it->has_waited = has_stopped || is_slow;
