@@ -308,6 +308,15 @@ const struct model_use *model_use_at(const struct model *model, uint32_t use) {
     return &model->uses[row];
 }
 
+bool model_passes_on(const struct model *model) {
+    for (const struct model_use *use = model->uses; use != NULL && use->name != NULL; use++) {
+        if (use->is_passed_on) {
+            return true;
+        }
+    }
+    return false;
+}
+
 uint32_t cluster_keeper(const struct cluster *cluster, uint32_t system) {
     for (uint32_t hops = 0; hops < cluster->config->system_count; hops++) {
         const struct system_config *config = &cluster->config->systems[system];

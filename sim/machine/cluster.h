@@ -146,6 +146,7 @@ struct exits cluster_exits(const struct cluster *cluster, uint32_t system);
 /* The row of the model's table that describes a dependency. If the model lets the scenario name dependencies, the last
  * row describes all of them. */
 const struct model_use *model_use_at(const struct model *model, uint32_t use);
+bool model_passes_on(const struct model *model); /* whether it can forward its clients' operations to a dependency */
 
 /* Returns the keeper of a system: the system that stores the data of its clients' operations. That is either the system
  * itself, or the only system to which it forwards the operations unchanged. */

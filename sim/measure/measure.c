@@ -20,11 +20,7 @@ static bool has_no_data(const struct cluster *cluster, uint32_t system) {
     cluster_reach(cluster, system, reached);
     for (uint32_t i = 0; i < count; i++) {
         const struct model *model = cluster_system(cluster, i)->model;
-        bool forwards = false;
-        for (const struct model_use *use = model->uses; use != NULL && use->name != NULL; use++) {
-            forwards = forwards || use->is_passed_on;
-        }
-        has_none = has_none && (!reached[i] || (forwards && model->peek == NULL));
+        has_none = has_none && (!reached[i] || (model_passes_on(model) && model->peek == NULL));
     }
     free(reached);
     return has_none;

@@ -35,12 +35,7 @@ static bool is_hit(const struct strikes *strikes, node_id node, struct interval 
 
 /* A balancer, a router or a cache accepts writes too, but passes them on. */
 static bool is_store(const struct system_config *system) {
-    for (const struct model_use *use = system->model->uses; use != NULL && use->name != NULL; use++) {
-        if (use->is_passed_on) {
-            return false;
-        }
-    }
-    return (system->model->operations & 1u << OP_WRITE) != 0;
+    return (system->model->operations & 1u << OP_WRITE) != 0 && !model_passes_on(system->model);
 }
 
 /* Whether it takes data that its targets may have acknowledged. A crash usually drops only what they have not. */

@@ -36,7 +36,11 @@ static const char *const granted_checks[] = {"no-lost-writes", "linearizable"};
 enum { GRANTED_CHECKS = sizeof granted_checks / sizeof granted_checks[0] };
 
 static bool is_untried(const struct scenario *scenario, const struct hunt_result *result, const char *check) {
-    return scenario->workload_count > 0 && check_understands(check_find(check), &scenario->workloads[0]) &&
+    if (scenario->workload_count == 0 || (text_is_same(check, "no-lost-writes") &&
+                                          swarm_is_blind_to(scenario->systems[scenario->workloads[0].target].model))) {
+        return false;
+    }
+    return check_understands(check_find(check), &scenario->workloads[0]) &&
            !check_set_has(&result->checks_judged, check) && !check_set_has(&result->checks_empty, check);
 }
 

@@ -78,4 +78,7 @@ struct swarm_origin swarm_find_origin(const struct swarm_options *options, uint6
 /* Describes the drawn scenario in readable lines. */
 void swarm_describe(const struct scenario *scenario, struct text *out);
 
+/* Whether its final data is hidden, as that of a program is. Then only a read can show a lost write. */
+bool swarm_is_blind_to(const struct model *model);
+
 #endif

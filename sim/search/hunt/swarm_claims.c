@@ -621,6 +621,10 @@ static bool is_kept_out(const cJSON *given, const char *name) {
     return false;
 }
 
+bool swarm_is_blind_to(const struct model *model) {
+    return model->peek == NULL && !model_passes_on(model);
+}
+
 /* A loss of acknowledged writes or messages fails a run whatever the models claim, unless its scenario accepts it. */
 static bool guards_data(const struct swarm *swarm, const struct scenario *draft, const struct check *check) {
     const struct swarm_options *options = swarm->options;
@@ -630,7 +634,8 @@ static bool guards_data(const struct swarm *swarm, const struct scenario *draft,
         return false;
     }
     for (uint32_t i = 0; i < draft->workload_count; i++) {
-        if (check_understands(check, &draft->workloads[i])) {
+        const bool is_hidden = is_of_writes && swarm_is_blind_to(draft->systems[draft->workloads[i].target].model);
+        if (check_understands(check, &draft->workloads[i]) && !is_hidden) {
             return true;
         }
     }
