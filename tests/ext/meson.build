@@ -312,6 +312,9 @@ units += {
   'ext/workbench/test_search': [viz, models],
 }
 
+test('ext-capacity-clicks', find_program('../viz/window/scripts'), args: [play_clicks, meson.current_source_dir() / 'capacity/clicks'],
+  protocol: 'tap', suite: 'quick')
+
 scripts += [
   'ext/histories/recorded_evidence',
   'ext/histories/recorded_histories',
