@@ -2,12 +2,14 @@
 
 #include "sim/base/compare.h"
 #include "sim/base/memory.h"
+#include "sim/statistics/statistics.h"
 
 #include <assert.h>
 #include <math.h>
 #include <stdlib.h>
 
 #define SHORTEST_PART (2 * SIM_SECOND) /* in a shorter one, a slow request would look as if it waited for the end */
+#define SURE 0.99
 
 /* ---- Finding ---- */
 
@@ -76,6 +78,17 @@ struct interval *stretches_find(const struct run *run, const struct fault_period
 
 /* ---- Merging ---- */
 
+/* The least share that chance can explain. */
+static double sure_share(double part, double whole) {
+    assert(part <= whole);
+    return statistics_share((uint64_t)llround(fmax(part, 0)), (uint64_t)llround(whole), SURE).low;
+}
+
+/* A stretch with a smaller share is clearly better than this one, so it must not improve the figure. */
+static double least_like(double part, double whole) {
+    return whole > 0 ? fmax(part / whole / 2, sure_share(part, whole)) : 0;
+}
+
 /* Sums the stretches in which at least this share of the requests fails. */
 static struct cell sum_cells(const struct period_cells *stretches, uint32_t count, uint32_t region, int access,
                              double least) {
@@ -93,13 +106,17 @@ static struct cell sum_cells(const struct period_cells *stretches, uint32_t coun
 }
 
 static struct cell merge_cell(const struct period_cells *stretches, uint32_t count, uint32_t region, int access) {
-    double worst = 0;
+    double least = 0, beside_outage = 0;
     for (uint32_t i = 0; i < count; i++) {
-        worst = fmax(worst, cell_failed_share(&stretches[i].cells[region][access]));
+        const struct cell *cell = &stretches[i].cells[region][access];
+        least = fmax(least, least_like(cell->failed, cell->asked));
+        beside_outage = fmax(beside_outage, sure_share(cell->failed - cell->in_outage - cell->held, cell->asked));
     }
-    const struct cell bad = sum_cells(stretches, count, region, access, worst / 2),
+    const struct cell bad = sum_cells(stretches, count, region, access, least),
                       dead = sum_cells(stretches, count, region, access, 1);
     struct cell merged = 2 * dead.asked > bad.asked ? dead : bad;
+    /* An outage in one stretch does not explain the failures of another. */
+    merged.in_outage = fmin(merged.in_outage, fmax(0, merged.failed - beside_outage * merged.asked));
     if (merged.failed < merged.asked) { /* the slowest stretch need not be the one in which most requests fail */
         const struct cell all = sum_cells(stretches, count, region, access, 0);
         merged.median_s = all.median_s;
@@ -109,14 +126,14 @@ static struct cell merge_cell(const struct period_cells *stretches, uint32_t cou
 }
 
 void stretches_merge(const struct period_cells *stretches, uint32_t count, struct period_cells *period) {
-    double stalest = 0;
+    double least_stale = 0;
     for (uint32_t region = 0; region < CHOICE_MOST_REGIONS; region++) {
         for (int access = 0; access < ACCESS_COUNT; access++) {
             period->cells[region][access] = merge_cell(stretches, count, region, access);
         }
     }
     for (const struct period_cells *it = stretches; it < stretches + count; it++) {
-        stalest = fmax(stalest, cells_stale_share(it->stale));
+        least_stale = fmax(least_stale, least_like((double)it->stale.stale, (double)it->stale.reads));
         period->oldest_s = fmax(period->oldest_s, it->oldest_s);
         period->stale_after.reads += it->stale_after.reads;
         period->stale_after.stale += it->stale_after.stale;
@@ -125,7 +142,7 @@ void stretches_merge(const struct period_cells *stretches, uint32_t count, struc
         period->all_failed += it->all_failed;
     }
     for (const struct period_cells *it = stretches; it < stretches + count; it++) {
-        if (2 * cells_stale_share(it->stale) >= stalest) {
+        if (cells_stale_share(it->stale) >= least_stale) {
             period->stale.reads += it->stale.reads;
             period->stale.stale += it->stale.stale;
         }

@@ -11,9 +11,9 @@
 struct interval *stretches_find(const struct run *run, const struct fault_periods *periods, uint32_t index,
                                 uint32_t *count);
 
-/* Sets what counting_fill sets. A cell has the stretches in which at least half as many of its requests fail as in its
- * worst one, and the longest of their times. The same goes for stale reads. If most of those requests are in stretches
- * in which all fail, it has only these. */
+/* Sets what counting_fill sets. A cell has its worst stretch, those that may be better only by chance and have at
+ * least half its share of failures, and the longest of their times. The same goes for stale reads. If most of those
+ * requests are in stretches in which all fail, it has only these. */
 void stretches_merge(const struct period_cells *stretches, uint32_t count, struct period_cells *period);
 
 #endif
