@@ -259,6 +259,8 @@ static bool drifts_too_far(const struct scenario *scenario, const struct system_
     return claimed_drift_bound(system, &bound) && drift > bound;
 }
 
+#define UNSAFE_DEPENDENCY "violated, but a system that it uses may lose data or return old data"
+
 /* Whether all systems that it calls, directly or not, claim to keep their data. `depth` ends a cycle of calls. */
 static bool has_safe_dependencies(const struct scenario *scenario, const struct system_config *system, uint32_t depth) {
     for (uint32_t i = 0; i < system->use_count && depth < scenario->system_count; i++) {
@@ -359,7 +361,7 @@ const char *claims_find_broken_condition(const struct scenario *scenario, const 
         return CLAIMS_LAZY_DISKS;
     }
     if (!has_safe_dependencies(scenario, config, 0)) {
-        return "violated, but a system that it uses may lose data or return old data";
+        return UNSAFE_DEPENDENCY;
     }
     if (are_clients_to_blame(scenario, check)) {
         return "violated, but the way in which clients acknowledge or retry can cause that";
@@ -416,13 +418,15 @@ bool claims_lacks_time_to_reply(const struct scenario *scenario, const char *che
 const char *claims_find_excuse(const struct run *run, const struct check *check, uint32_t system,
                                const struct check_result *violation) {
     const char *broken = claims_find_broken_condition(run->scenario, check, system);
-    if (broken != NULL) {
+    /* Overload is a likelier cause of lateness than old data is. */
+    const bool may_be_overloaded = check->is_timely && !has_time_and_capacity(run, violation);
+    if (broken != NULL && !(may_be_overloaded && text_is_same(broken, UNSAFE_DEPENDENCY))) {
         return broken;
     }
     if (check->is_timely && cluster_count_halted(run->cluster, run->scenario->faults, run->scenario->node_count) > 0) {
         return "violated, but a full disk has halted nodes, and nothing restarts them";
     }
-    if (check->is_timely && !has_time_and_capacity(run, violation)) {
+    if (may_be_overloaded) {
         return "violated, but overload or timeouts that are too short can cause that";
     }
     if (claims_lacks_time_to_reply(run->scenario, check->name, system)) {
