@@ -121,8 +121,7 @@ static bool has_checksum(const cJSON *tree) {
 /* `shrink` stated the seed and the faults, and kept only the expectation that fails. It named its result
  * NAME.small.json, or with --out added a checksum. The shapes of a game day have one too, but need not fail. */
 static bool is_old_failure(const cJSON *tree, const char *name) {
-    const char *answer = cJSON_GetStringValue(json_get(tree, "answer"));
-    if (answer != NULL && strncmp(answer, FOUND_BY_HUNT, strlen(FOUND_BY_HUNT)) == 0) {
+    if (answer_is_of_hunt(cJSON_GetStringValue(json_get(tree, "answer")))) {
         return true;
     }
     const cJSON *expect = json_get(tree, "expect");

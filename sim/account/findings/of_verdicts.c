@@ -134,8 +134,7 @@ static void add_gone_failure(const struct run *run, struct findings *findings) {
         text_add(&detail, "the rules of Spacelike have changed since. To look for it again: spacelike hunt ");
         shell_path(&detail, scenario->path);
     }
-    const bool is_hunted =
-        scenario->answer != NULL && strncmp(scenario->answer, FOUND_BY_HUNT, strlen(FOUND_BY_HUNT)) == 0;
+    const bool is_hunted = answer_is_of_hunt(scenario->answer);
     if (is_hunted || detail.length > 0) {
         findings_add(findings, &(struct run_finding){.kind = FINDING_FAILURE_GONE, .detail = take_phrase(&detail)});
     }

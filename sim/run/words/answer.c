@@ -57,7 +57,7 @@ const char *answer_of_run(const struct run *run, struct text *out) {
 
 const char *answer_beside_violation(const struct run *run, struct text *out) {
     const char *answer = run->scenario->answer;
-    const bool is_of_hunt = answer != NULL && strncmp(answer, FOUND_BY_HUNT, strlen(FOUND_BY_HUNT)) == 0;
+    const bool is_of_hunt = answer_is_of_hunt(answer);
     const char *account = is_of_hunt ? strstr(answer, ": ") : NULL;
     if (account == NULL || run_first_failure(run) == NULL) {
         return answer_of_run(run, out);

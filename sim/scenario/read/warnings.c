@@ -152,7 +152,7 @@ static bool is_inherited(const struct reader *reader, const cJSON *system, const
 /* A hunt draws each parameter by itself, so its user has not chosen them. */
 static bool is_drawn(const struct reader *reader, const cJSON *item) {
     const char *answer = cJSON_GetStringValue(json_get(reader->source->tree, "answer"));
-    return answer != NULL && strncmp(answer, FOUND_BY_HUNT, strlen(FOUND_BY_HUNT)) == 0 &&
+    return answer_is_of_hunt(answer) &&
            !reader->source->problems.files[json_place_of(&reader->source->places, item).file].is_option;
 }
 
