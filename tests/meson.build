@@ -416,7 +416,7 @@ test('runs-test_queue_reference', test_queue_reference, args: [files('data/runs/
   suite: 'full')
 
 # Scripts that print TAP.
-foreach name : ['tidy', 'prose', 'docs/links', 'docs/fields', 'fault_names', 'one_definition', 'include_direction', 'joining', 'launcher', 'counting', 'mutate/selftest']
+foreach name : ['tidy', 'prose', 'docs/links', 'docs/fields', 'fault_names', 'one_definition', 'draw_order', 'include_direction', 'joining', 'launcher', 'counting', 'mutate/selftest']
   test(name.replace('/', '-'), find_program(name), protocol: 'tap', suite: 'quick')
 endforeach
 

@@ -40,12 +40,10 @@ struct slides *slides_new(const struct run *run, const struct facts *facts, cons
     struct slides *slides = memory_new(1, sizeof *slides);
     const struct stage_wish wish = wish_of(&facts->story, violation);
     const uint32_t system = stage_main_system(run);
-    *slides = (struct slides){run,
-                              facts,
-                              log,
-                              violation,
-                              playback_new_with(run->scenario, run->options.tie_salt, false),
-                              system != UINT32_MAX ? stage_script_new(run, facts, log, system, &wish) : NULL};
+    struct playback *playback = playback_new_with(run->scenario, run->options.tie_salt, false);
+    *slides = (struct slides){run,      facts,
+                              log,      violation,
+                              playback, system != UINT32_MAX ? stage_script_new(run, facts, log, system, &wish) : NULL};
     return slides;
 }
 

@@ -115,7 +115,8 @@ static void take_step(struct node *node, struct rpc *rpc, struct rpc_connection 
 struct rpc_connection *rpc_connect(struct node *node, struct rpc *rpc) {
     assert(!rpc->is_server);
     const struct rpc_params *params = rpc_params(node);
-    struct rpc_connection *connection = add(node, rpc, (uint64_t)node_draw(node, 1, 1, INT64_MAX), choose_server(node));
+    const node_id server = choose_server(node);
+    struct rpc_connection *connection = add(node, rpc, (uint64_t)node_draw(node, 1, 1, INT64_MAX), server);
     connection->steps = round_trips(params);
     connection->rounds = connection->steps;
     node_probe(node, PROBE_MEASURE, RPC_METRIC_OPENED, 1, 0);

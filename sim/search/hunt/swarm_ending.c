@@ -130,8 +130,9 @@ static void draw_twists(struct core *core) {
         cJSON_AddItemToObject(add_last_cut(core, "last-election", length, swarm->faults_end), "isolate",
                               cJSON_CreateString("leader"));
     } else if (swarm_chance(&core->draw, 0.4)) { /* a node lags, and may have heard how far */
-        cJSON_AddItemToObject(add_last_cut(core, "last-laggard", draw_span(core, 100, 2500), swarm->faults_end),
-                              "isolate", swarm_name_member(core->system, draw_one_of(core, inside)));
+        cJSON *node = swarm_name_member(core->system, draw_one_of(core, inside));
+        cJSON *cut = add_last_cut(core, "last-laggard", draw_span(core, 100, 2500), swarm->faults_end);
+        cJSON_AddItemToObject(cut, "isolate", node);
     }
     if (has_leader && swarm_chance(&core->draw, 0.4)) { /* the leader's links fail one by one */
         cJSON *cut = add_last_cut(core, "last-link", draw_span(core, 2, 100), core->harmed_at);

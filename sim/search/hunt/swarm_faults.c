@@ -132,9 +132,11 @@ static void draw_argument(struct swarm_plan *plan, const struct fault_argument *
     case ARGUMENT_DURATION:
         json_set_time(what, key, swarm_time(draw, least, most));
         break;
-    case ARGUMENT_SIGNED_DURATION:
-        json_set_time(what, key, (swarm_chance(draw, 0.5) ? 1 : -1) * swarm_time(draw, least, most));
+    case ARGUMENT_SIGNED_DURATION: {
+        const int sign = swarm_chance(draw, 0.5) ? 1 : -1;
+        json_set_time(what, key, sign * swarm_time(draw, least, most));
         break;
+    }
     case ARGUMENT_DIST:
         if (most > 0) { /* without a range, it keeps its default */
             draw_lognormal(plan, what, key, least, most, 1);

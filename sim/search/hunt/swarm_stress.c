@@ -145,7 +145,8 @@ void stress_draw_much_data(struct swarm *swarm) {
     const double copy_s = swarm->scale * swarm_log_uniform(&draw, 0.2, 1.2);
     const double value_bytes = swarm_log_uniform(&draw, 2000, 10000);
     const double keys = swarm_round(copy_s * bandwidth_mbit * 1e6 / 8 / value_bytes);
-    cJSON *workload = set_clients(swarm, &draw, draw_between(&draw, 4, 12), swarm_log_uniform(&draw, 60, 120), keys);
+    const double rate = swarm_log_uniform(&draw, 60, 120);
+    cJSON *workload = set_clients(swarm, &draw, draw_between(&draw, 4, 12), rate, keys);
     cJSON *zipf = renew(renew(workload, "keys"), "zipf");
     cJSON_AddNumberToObject(zipf, "count", keys);
     cJSON_AddNumberToObject(zipf, "exponent", 1);

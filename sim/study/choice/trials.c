@@ -267,8 +267,9 @@ static struct phrase explain_inconclusive(const struct run *run, const struct ru
 
 enum trial_evidence trial_find_evidence(const struct search_problem *problem, uint64_t seed, struct text *error) {
     struct scenario *scenarios[2];
-    struct run *runs[] = {run_first_of(problem, true, seed, &scenarios[0]),
-                          run_first_of(problem, false, seed, &scenarios[1])};
+    struct run *runs[2];
+    runs[0] = run_first_of(problem, true, seed, &scenarios[0]);
+    runs[1] = run_first_of(problem, false, seed, &scenarios[1]);
     const size_t before = error->length;
     const bool has_load = lack_has_measured_load(runs[0]) || lack_has_measured_load(runs[1]);
     if (!has_load) {

@@ -212,8 +212,9 @@ static sim_time add_outage(struct rounds *rounds, struct outage outage) {
 
 /* It comes on top of the budget. */
 static sim_time add_long_round(struct rounds *rounds, sim_time start) {
+    const sim_time length = draw_long_outage(rounds);
     const struct outage outage = {
-        .start = start, .length = draw_long_outage(rounds), .begins_at_send = swarm_chance(&rounds->outages, 0.25)};
+        .start = start, .length = length, .begins_at_send = swarm_chance(&rounds->outages, 0.25)};
     const sim_time end = add_outage(rounds, outage);
     const double cost = rounds->schedule.cost;
     const sim_time next = end_round(rounds, start, end, draw_pause(rounds, end - start));
