@@ -1,7 +1,5 @@
 #include "sim/check/shared_history.h"
 
-#include <string.h>
-
 /* Operations that are spread over several systems are judged only for the system that spreads them. Workloads that use
  * those systems directly may or may not touch the same data. */
 static bool may_meet(const struct cluster *cluster, uint32_t one, uint32_t other, bool *reached) {
@@ -21,9 +19,9 @@ static const struct history *rename_workloads(struct arena *arena, const struct 
     struct history *renamed = arena_alloc(arena, sizeof *renamed);
     *renamed = *history;
     renamed->operations = arena_alloc(arena, ((size_t)history->count + 1) * sizeof *renamed->operations);
-    memcpy(renamed->operations, history->operations, history->count * sizeof *renamed->operations);
     for (uint32_t i = 0; i < history->count; i++) {
         struct operation *operation = &renamed->operations[i];
+        *operation = history->operations[i];
         operation->workload = operation->workload < workload_count ? first[operation->workload] : operation->workload;
     }
     return renamed;
