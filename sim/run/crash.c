@@ -207,9 +207,6 @@ void crash_end_by_assertion(const struct cluster *cluster) {
     crash_text_add(&note, failed->place);
     crash_tell(&note);
     crash_tell_replay();
-    if (IS_SANITIZED) {
-        abort();
-    }
     _exit(crash.status);
 }
 
