@@ -184,7 +184,9 @@ static void send_attempt(struct calls *calls, uint32_t slot) {
         rename_attempt(calls, call, request);
     }
     bool tells_deadline = timer_is_armed(&call->deadline) && !call->caller->policy->hides_deadline;
-    request->deadline = tells_deadline ? call->deadline.deadline - now : 0;
+    /* A search or a script may let the deadline pass before its timer fires. */
+    const sim_time left = call->deadline.deadline > now ? call->deadline.deadline - now : 1;
+    request->deadline = tells_deadline ? left : 0;
     sim_time wait = policy->retries.timeout > 0 ? policy->retries.timeout : SIM_NEVER;
     wait = policy->hedge > 0 && !call->is_hedged && policy->hedge < wait ? policy->hedge : wait;
     if (wait != SIM_NEVER) {
