@@ -233,7 +233,6 @@ static void show_progress(struct screen *screen, const struct run_progress *prog
     }
     char text[128], events[32];
     double share = progress->duration > 0 ? (double)progress->now / (double)progress->duration : 0;
-    screen->drawn_at = screen_now_ms();
     SDL_PumpEvents();
     SDL_FilterEvents(keeps_event, screen);
     new_canvas(screen);
@@ -248,6 +247,7 @@ static void show_progress(struct screen *screen, const struct run_progress *prog
     canvas_rect(screen->canvas, (struct rect){left, middle - 3, room * fmin(share, 1), 6}, pen_fill(INK_BLUE, 1));
     canvas_text_within(screen->canvas, left, middle + 22, room, ANCHOR_START, TYPE_BODY, INK_FAINT, text);
     screen_put_pixels(screen, NULL, 0);
+    screen->drawn_at = screen_now_ms(); /* from the end, so that a slow display leaves time for the run */
 }
 
 /* ---- Answering ---- */
