@@ -70,8 +70,8 @@ const page = {
         (ruler ??= new Ruler()).width(style, textAt(at, length)),
     progress(/** @type {number} */ share, /** @type {number} */ events) {
         if (performance.now() - toldAt > PROGRESS_MS || share >= 1) {
-            toldAt = performance.now();
             postMessage({ progress: share, events, doing: words(wasm.board_search_words()), preview: JSON.parse(words(wasm.board_preview())) });
+            toldAt = performance.now(); /* from the end, so that a slow preview leaves time for the run */
         }
         return 1; /* the page stops a run by terminating the worker */
     },
