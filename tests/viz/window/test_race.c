@@ -1,6 +1,7 @@
 /* Two designs side by side, and the sentences that tell what happens to the user's own requests. */
 #include "tests/viz/made_facts.h"
 #include "tests/viz/window/user.h"
+#include "viz/atlas/atlas_gallery.h"
 #include "viz/charts/pacelc_plot.h"
 #include "viz/choice/choice_gallery.h"
 #include "viz/choice/choice_picture.h"
@@ -548,6 +549,31 @@ static void list_texts(const struct user *user, struct text *texts) {
     }
 }
 
+/* In the second round, the shape's run is not ready yet. */
+START_TEST(escape_returns_from_a_shape_to_the_atlas) {
+    const char *scenario = STORES(THREE_REGIONS, "\"A\": {\"model\": \"raft\"}");
+    struct user *user = open_race(scenario);
+    struct text error = {0};
+    const struct gallery atlas = atlas_gallery_open("race.json", scenario, &user->models, &error);
+    ck_assert_msg(atlas.kind != NULL, "%s", error.bytes);
+    compare_free(user->player);
+    user->player->options.gallery = atlas;
+    user->player->options.gallery_name = "Atlas";
+    player_show_tab(user->player, TAB_COMPARE);
+    user_rest(user);
+
+    user->is_hasty = _i == 1;
+    press(user, "Watch the cut");
+    ck_assert_int_eq(user->player->view.tab, TAB_NODES);
+    ck_assert_int_eq(player_need(user->player) != SESSION_READY, _i == 1);
+    user_press(user, PLAYER_ESCAPE);
+    user_work(user);
+    ck_assert_int_eq(user->player->view.tab, TAB_COMPARE);
+    user_close(user);
+    atlas.kind->free(atlas.state);
+}
+END_TEST
+
 START_TEST(a_preview_shows_what_the_whole_run_will) {
     struct user *user = open_race(STORES(THREE_REGIONS, RAFT_AND_QUORUMS));
     struct text before = {0}, stale = {0}, early = {0}, late = {0};
@@ -685,6 +711,7 @@ static Suite *make_suite(void) {
     tcase_add_test(cases, the_seed_changes_and_one_link_is_cut);
     tcase_add_test(cases, the_sentence_tells_reads_from_writes);
     tcase_add_test(cases, a_lost_write_is_called_lost);
+    tcase_add_loop_test(cases, escape_returns_from_a_shape_to_the_atlas, 0, 2);
     tcase_add_loop_test(cases, a_preview_shows_what_the_whole_run_will, 0, 2);
     tcase_add_test(cases, a_loss_that_later_writes_hide_has_a_note);
     tcase_add_test(cases, regions_and_round_trips_change_the_answer);

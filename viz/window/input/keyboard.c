@@ -4,6 +4,17 @@
 #include <stdio.h>
 #include <string.h>
 
+/* Esc leads from a gallery's run back to the gallery, whether that run is ready or not. */
+static void stop_run(struct player *player) {
+    const bool is_from_gallery = player->options.gallery.kind != NULL && player->changes.is_opening;
+    changes_undo(player);
+    player_notify(player, "stopped: back to the previous run");
+    if (is_from_gallery) {
+        player->changes.is_opening = false;
+        player_show_tab(player, TAB_COMPARE);
+    }
+}
+
 /* Closes what is open; false: nothing was open. */
 static bool escape(struct player *player) {
     bool *const open[] = {&player->view.shows_help, &player->search.is_open, &player->pointer.is_linking,
@@ -18,8 +29,7 @@ static bool escape(struct player *player) {
         return true;
     }
     if (player->session->need != SESSION_READY && player->session->document->now > 0) {
-        changes_undo(player);
-        player_notify(player, "stopped: back to the previous run");
+        stop_run(player);
         return true;
     }
     if (player->options.gallery.kind != NULL && player->view.tab != TAB_COMPARE) {
