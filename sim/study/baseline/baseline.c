@@ -281,7 +281,8 @@ static bool take_new(void *context, bool is_header, int columns, const struct st
 
 static bool read_new(struct store *store, const char *metric, const char *window, struct baseline_values *values,
                      struct text *error) {
-    char *sql = sqlite3_mprintf("SELECT value FROM metrics WHERE point=0 AND metric=%Q AND \"window\"=%Q ORDER BY seed",
+    char *sql = sqlite3_mprintf("SELECT value FROM " STORE_METRICS_BY_SEED
+                                " WHERE point=0 AND metric=%Q AND \"window\"=%Q ORDER BY seed",
                                 metric, window);
     values->count = values->seeds = 0;
     bool is_good = store_query(store, sql, take_new, values, error);

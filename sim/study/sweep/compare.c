@@ -20,11 +20,10 @@ static bool read_named(const struct design *design, const char *metric, const ch
     *series = (struct series){0};
     sqlite3 *database = store_database(design->store);
     sqlite3_stmt *statement;
-    if (sqlite3_prepare_v2(
-            database,
-            "SELECT seed, value FROM metrics WHERE point=? AND metric=? AND \"window\"=? AND value IS NOT NULL"
-            " ORDER BY seed",
-            -1, &statement, NULL) != SQLITE_OK) {
+    if (sqlite3_prepare_v2(database,
+                           "SELECT seed, value FROM " STORE_METRICS_BY_SEED
+                           " WHERE point=? AND metric=? AND \"window\"=? AND value IS NOT NULL ORDER BY seed",
+                           -1, &statement, NULL) != SQLITE_OK) {
         text_add(error, "%s: %s\n", store_path(design->store), sqlite3_errmsg(database));
         return false;
     }

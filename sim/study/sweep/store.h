@@ -60,6 +60,10 @@ bool store_merge(struct store *store, const char *path, uint64_t *added, struct 
 const char *store_text(sqlite3_stmt *statement, int column);
 bool store_finish(struct store *store, sqlite3_stmt *statement, struct text *error);
 
+/* Use it instead of the table to read one metric. The table's key begins with the seed, so SQLite would otherwise read
+ * all metrics of the point. */
+#define STORE_METRICS_BY_SEED "runs CROSS JOIN metrics USING(point, seed)"
+
 /* A value of a row. */
 struct store_cell {
     const char *text; /* NULL: null */
