@@ -3,8 +3,8 @@ if not has_extensions # see core_alone.h; the cases that are left out leave thei
   check_dep = declare_dependency(dependencies: check_dep, compile_args: ['-DCORE_ALONE', '-Wno-unused', '-Wno-unused-parameter'])
 endif
 gsl = dependency('gsl')
-# There are many test programs: gold links one in half the time.
-quick_link = cc.get_supported_link_arguments('-fuse-ld=gold')
+# There are many test programs: these linkers take half the time, or less.
+quick_link = cc.get_supported_link_arguments(cc.get_id() == 'clang' ? '-fuse-ld=lld' : '-fuse-ld=gold')
 # Tests compile faster with less optimisation.
 quick_compile = get_option('optimization') == '0' ? [] : ['optimization=1']
 
