@@ -101,8 +101,8 @@ void assumed_list_facts(const struct scenario *scenario, struct design_facts *fa
     if (regions_are_estimated(&scenario->network)) {
         facts->of[FACT_OF_ROUND_TRIPS] = phrase_of("estimated round trips*");
     }
-    facts->of[FACT_OF_MACHINE] = has_free_machine(scenario)
-                                     ? phrase_of("free processors and ports%s", scenario->machine.is_assumed ? "*" : "")
-                                     : simulated_machine(scenario);
+    facts->of[FACT_OF_MACHINE] = has_free_machine(scenario) ? phrase_of("unlimited CPU and NIC bandwidth%s",
+                                                                        scenario->machine.is_assumed ? "*" : "")
+                                                            : simulated_machine(scenario);
     facts->of[FACT_OF_TRANSPORT] = transport_words(scenario);
 }

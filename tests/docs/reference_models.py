@@ -20,7 +20,7 @@ LEAST_SHARED_WORDS = 16  # shorter texts are repeated, because that is easier to
 EVIDENT_TYPES = re.compile("^(?:whole number: |duration: |size: |choice; |true or false; )(?:1us to 3600s; )?|(?<=^share): 0 to 1(?=;)")
 # The paragraphs of `explain` that these sections cover. Any other one is printed as it is.
 COVERED = ("Parameters", "Other parameters", "Messages", "Timers", "Records on disk", "Metrics", "Claims", "What breaks the guarantees", "Operations",
-           "Other systems that it calls", "It has a leader", "It has no leader", "It guarantees nothing")
+           "Other systems that it calls", "This model has a leader", "This model has no leader", "It guarantees nothing")
 
 
 @cache

@@ -35,8 +35,8 @@ static struct phrase core_work_words(const struct run *run, const struct system_
     if (all == 0) {
         return phrase_of("%s", "");
     }
-    return phrase_of("; %s of the processor time of \"%s\" goes to %s",
-                     phrase_share((double)sums[most] / (double)all).text, system->name, names[most]);
+    return phrase_of("; \"%s\" spends %s of its CPU time on %s", system->name,
+                     phrase_share((double)sums[most] / (double)all).text, names[most]);
 }
 
 /* For cores or ports that are only full at times, or in turn. */

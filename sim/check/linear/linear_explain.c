@@ -305,12 +305,10 @@ static void say_conflict(struct explanation *explanation, const struct linear_wi
     } else if (found_value(culprit, &value) && !is_made(explanation, value)) {
         verdict_add(result, "\nNo operation that had started by then produces the value %" PRId64 ".", value);
     } else {
-        verdict_add(result,
-                    "\nEach operation must take effect at one moment between its two times; without a reply, at any "
-                    "later moment or never. No choice of moments explains all results.");
+        verdict_add(result, "\nEach operation must take effect at one moment between its start and its end. One that "
+                            "got no reply may take effect later, or never. No such order gives these results.");
     }
-    verdict_add(result,
-                "\nThe operations that completed earlier do fit in an order, which ends with the value %" PRId64 ".",
+    verdict_add(result, "\nThe operations that ended before it are linearizable, and leave the value %" PRId64 ".",
                 witness->path_value);
 }
 

@@ -156,13 +156,13 @@ void unjudged_describe(const struct hunt_options *options, const struct hunt_res
     struct unjudged *list;
     size_t count = find(options, result, &list);
     describe_claims(options, result, out);
-    text_add(out, "%s", count > 0 ? "the hunt did not judge these expectations of the scenario:\n" : "");
+    text_add(out, "%s", count > 0 ? "the hunt did not check these expectations of the scenario:\n" : "");
     for (size_t i = 0; i < count; i++) {
         text_add(out, "  %s: %s", list[i].name.bytes,
-                 list[i].was_asked ? "no run gave it enough to judge"
+                 list[i].was_asked ? "no run gave it enough to check"
                  : list[i].option_count > 0
-                     ? "to judge it, add"
-                     : "it depends on the scenario's own faults, times or seeds; spacelike test judges it");
+                     ? "to check it, add"
+                     : "it depends on the scenario's own faults, times or seeds; spacelike test checks it");
         for (size_t j = 0; j < list[i].option_count; j++) {
             text_add(out, " ");
             shell_word(out, list[i].options[j]);

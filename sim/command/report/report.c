@@ -619,7 +619,7 @@ static void print_title(struct run *run, const struct report_style *style, FILE 
                                         ? pacelc_shown_label(pacelc_of_run(run, pacelc_system(run, i))->verdict.label)
                                         : (struct phrase){""};
         if (label.text[0] != '\0') {
-            fprintf(to, " · %s%s%s", has_several ? system->name : "", has_several ? " " : "", label.text);
+            fprintf(to, " · PACELC%s%s: %s", has_several ? " of " : "", has_several ? system->name : "", label.text);
         }
     }
     fprintf(to, "\n");

@@ -334,7 +334,7 @@ static const struct option_row rows[] = {
      .value = "PATH",
      .path = PATH_VARIES,
      .needs = "NAME --ci",
-     .help = "write the scenario or the job there instead; for a model or a program, its folder"},
+     .help = "the file to write; with model or program, the folder to create"},
     {0},
 };
 
@@ -351,7 +351,7 @@ const struct command command_new = {
              "  feed                  push, pull and hybrid fan-out\n"
              "  pacelc, designs       seven or ten designs to compare in your regions\n"
              "\n"
-             "Without a name, it lists all, also architectures such as a web shop.\n"
+             "Without a name, it lists all templates. Some are whole services, such as a shop.\n"
              "\n"
              "\"model\" writes the folder NAME for a protocol of your own in C: a replicated\n"
              "register, a Makefile, and a scenario that compares it with Raft.\n"
@@ -368,8 +368,8 @@ const struct command command_new = {
              "\n"
              "--ci writes a CI job for \"github\" or \"gitlab\". At each push, the job runs your\n"
              "scenarios, or your application if the folder \"sim\" exists. If the project has a\n"
-             "plug-in, the job builds and loads it. A project without scenarios also gets one\n"
-             "to start from, and its baseline.\n"
+             "model of its own in C, the job builds and loads it. If the project has no\n"
+             "scenario, --ci also writes one, and saves its results as a baseline.\n"
              "\n"
              "It never overwrites a file that you have changed.\n",
     .notes = "examples:\n"

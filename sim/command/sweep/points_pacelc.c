@@ -13,7 +13,7 @@ enum { NUMBER_BYTES = 32 };
 static void show_estimate(const struct estimate *estimate, FILE *to) {
     char value[NUMBER_BYTES], low[NUMBER_BYTES], high[NUMBER_BYTES];
     double from = estimate->low > 0 ? estimate->low : 0, until = estimate->high < 1 ? estimate->high : 1;
-    fprintf(to, "%s (95%%: %s to %s)", units_print_share(value, sizeof value, estimate->value),
+    fprintf(to, "%s (95%% interval: %s to %s)", units_print_share(value, sizeof value, estimate->value),
             units_print_share(low, sizeof low, from), units_print_share(high, sizeof high, until));
 }
 
@@ -62,8 +62,8 @@ static void show_counts(const struct point_summary *summary, const char *indent,
         const struct point_check *check = &summary->checks[i];
         if (strcmp(check->kind, "pacelc") == 0) {
             char low[NUMBER_BYTES], high[NUMBER_BYTES];
-            fprintf(to, "%sPACELC of %s in %" PRIu64 " of %" PRIu64 " runs (95%%: %s to %s)\n", indent, check->name,
-                    check->held, check->judged, units_print_share(low, sizeof low, check->share.low),
+            fprintf(to, "%sPACELC of %s in %" PRIu64 " of %" PRIu64 " runs (95%% interval: %s to %s)\n", indent,
+                    check->name, check->held, check->judged, units_print_share(low, sizeof low, check->share.low),
                     units_print_share(high, sizeof high, check->share.high));
             is_any = true;
         }

@@ -91,7 +91,7 @@ static void show_checks(const struct point_summary *summary, FILE *to) {
             continue;
         }
         table_cell(&table, "%s", units_print_share(share, sizeof share, check->share.value));
-        table_cell(&table, "(95%%: %s to %s)", units_print_share(low, sizeof low, check->share.low),
+        table_cell(&table, "(95%% interval: %s to %s)", units_print_share(low, sizeof low, check->share.low),
                    units_print_share(high, sizeof high, check->share.high));
         table_end_row(&table);
     }
@@ -182,7 +182,8 @@ static void show_line(const struct grid *grid, const struct point_summary *summa
             joint = ", ";
         }
     }
-    fprintf(to, "; mean %s (95%%: %s to %s); %zu runs", metric_print(text, sizeof text, name, metric->mean.value),
+    fprintf(to, "; mean %s (95%% interval: %s to %s); %zu runs",
+            metric_print(text, sizeof text, name, metric->mean.value),
             metric_print(low, sizeof low, name, metric->mean.low),
             metric_print(high, sizeof high, name, metric->mean.high), metric->count);
     if (metric->without > 0) {

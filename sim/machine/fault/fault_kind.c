@@ -528,7 +528,7 @@ const char *fault_story(const struct fault_config *fault) {
         [PARTITION_ISOLATE] = "cuts off {}",
         [PARTITION_HALVES] = "splits the network in halves: {} from the rest",
         [PARTITION_RING] = "gives every node a different majority",
-        [PARTITION_BRIDGE] = "leaves one node as the only bridge between two halves: {} and the rest",
+        [PARTITION_BRIDGE] = "cuts off {} from the other half, but one node still reaches both halves",
         [PARTITION_ONE_WAY] = "stops messages in one direction, from {}",
         [PARTITION_LINKS] = "cuts some links of {}",
     };

@@ -11,8 +11,11 @@ struct phrase causes_heading(const struct run *run, const struct causes *causes)
 void causes_add_step(const struct run *run, const struct run_step *step, struct text *out) {
     struct text lines = {0};
     step_add_lines(&(struct step_style){.run = run, .is_brief = true}, step, &lines);
-    for (const char *line = lines.bytes; *line != '\0'; line = strchr(line, '\n') + 1) {
-        text_add(out, "%s%.*s", line > lines.bytes ? "; " : "", (int)strcspn(line, "\n"), line);
+    const char *line = lines.bytes;
+    text_add(out, "%s%.*s%s", step->from != NODE_NONE ? "gets " : "", (int)strcspn(line, "\n"), line,
+             step->kind == RUN_STEP_TIMER ? " fires" : "");
+    while (*(line = strchr(line, '\n') + 1) != '\0') {
+        text_add(out, "; %.*s", (int)strcspn(line, "\n"), line);
     }
     text_free(&lines);
 }

@@ -2,6 +2,7 @@
 
 #include "sim/measure/metric.h"
 #include "sim/run/verdict/loss_limits.h"
+#include "sim/run/words/phrase.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -51,9 +52,9 @@ static bool is_close(const struct run_expectation *judged) {
     return is_close;
 }
 
-static void add_window(const struct expectation *expectation, struct text *out) {
+static void add_window(const struct expectation *expectation, bool is_judged, struct text *out) {
     if (expectation->window != NULL && strcmp(expectation->window, "all") != 0) {
-        text_add(out, " in %s", expectation->window);
+        text_add(out, is_judged ? " during \"%s\"" : " in %s", expectation->window);
     } else if (expectation->window == NULL && expectation->until != 0) {
         char from[NUMBER_BYTES], until[NUMBER_BYTES];
         text_add(out, " from %s to %s", units_print_duration(from, sizeof from, (double)expectation->from / 1e9),
@@ -80,10 +81,10 @@ static const char *judged_verb_of(const struct run_expectation *judged) {
     const struct expectation *expectation = judged->expectation;
     const bool is_met = judged->verdict == VERDICT_HOLDS && !judged->is_gone;
     if (expectation->kind == EXPECT_FAULT) {
-        return verb_of(expectation);
+        return is_met ? " takes effect" : " should take effect";
     }
     if (expectation->kind == EXPECT_PACELC) {
-        return is_met ? verb_of(expectation) : " should be the label";
+        return is_met ? " is the PACELC label" : " should be the PACELC label";
     }
     if (!expectation->is_violated) {
         return "";
@@ -113,7 +114,9 @@ static void add_survival(const struct expectation *expectation, struct text *out
     }
 }
 
-static void add_words(const struct expectation *expectation, const char *verb, struct text *out) {
+/* `judged` is NULL for the words that name an expectation in stored files. */
+static void add_words(const struct expectation *expectation, const struct run_expectation *judged, struct text *out) {
+    const bool tells_fault = judged != NULL && expectation->kind == EXPECT_FAULT;
     if (expectation->kind == EXPECT_SURVIVE) {
         add_survival(expectation, out);
         return;
@@ -127,14 +130,18 @@ static void add_words(const struct expectation *expectation, const char *verb, s
                  expectation->keys != NULL ? expectation->keys : "", expectation->subject);
         return;
     }
-    text_add(out, "%s%s", expectation->kind == EXPECT_SOMETIMES ? "sometimes " : "", expectation->subject);
+    text_add(out,
+             tells_fault                             ? "fault \"%s\""
+             : expectation->kind == EXPECT_SOMETIMES ? "sometimes %s"
+                                                     : "%s",
+             expectation->subject);
     if (expectation->about != NULL) {
         text_add(out, " %s", expectation->about_text);
     }
-    text_add(out, "%s", verb);
+    text_add(out, "%s", judged != NULL ? judged_verb_of(judged) : verb_of(expectation));
     if (expectation->kind == EXPECT_METRIC) {
         add_scope(expectation, out);
-        add_window(expectation, out);
+        add_window(expectation, judged != NULL, out);
     }
     if (expectation->has_low) {
         add_bound(expectation, "at least", expectation->low, out);
@@ -145,10 +152,13 @@ static void add_words(const struct expectation *expectation, const char *verb, s
     if (expectation->has_equal) {
         add_bound(expectation, "exactly", expectation->equal, out);
     }
+    if (tells_fault && (expectation->has_low || expectation->has_high || expectation->has_equal)) {
+        text_add(out, phrase_ends_with(out->bytes, " 1") ? " time" : " times");
+    }
 }
 
 void expectation_words(const struct expectation *expectation, struct text *out) {
-    add_words(expectation, verb_of(expectation), out);
+    add_words(expectation, NULL, out);
 }
 
 void expectation_name(const struct expectation *expectation, struct text *out) {
@@ -180,7 +190,7 @@ void expectation_result(const struct run_expectation *judged, struct text *out) 
 }
 
 void expectation_outcome(const struct run_expectation *judged, struct text *out) {
-    add_words(judged->expectation, judged_verb_of(judged), out);
+    add_words(judged->expectation, judged, out);
     if (judged->has_value || judged->detail[0] != '\0') {
         text_add(out, ": ");
         expectation_result(judged, out);

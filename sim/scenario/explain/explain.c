@@ -269,7 +269,9 @@ static void explain_conditions(const struct model *model, const char *unless, co
         char first[64];
         snprintf(first, sizeof first, "%.*s", (int)strcspn(at, "; "), at);
         const bool is_setting = traits_parameter(model, first) != NULL && strncmp(at + strlen(first), " is ", 4) == 0;
-        text_add(&line, "- %s%.*s", is_setting ? "the parameter " : "", length, at);
+        const int named = is_setting ? (int)strlen(first) : 0;
+        text_add(&line, is_setting ? "- the parameter \"%.*s\"%.*s" : "- %.*s%.*s", named, at, length - named,
+                 at + named);
         describe_words(to, 6, line.bytes);
         text_free(&line);
         at += length;
@@ -329,8 +331,11 @@ static void explain_boundaries(const struct model *model, const struct descripti
     for (const struct boundary *boundary = model->boundaries; boundary->check != NULL; boundary++) {
         const char *faults = boundary->faults, *params = boundary->params;
         struct text line = {0};
-        text_add(&line, "%s breaks with %s%s%s", boundary->check, faults != NULL ? faults : "",
-                 faults != NULL && params != NULL ? " and " : "", params != NULL ? params : "");
+        text_add(&line, "%s breaks with ", boundary->check);
+        for (const char *at = faults; at != NULL && *at != '\0'; at++) {
+            text_add(&line, *at == ' ' ? " and " : "%c", *at);
+        }
+        text_add(&line, "%s%s", faults != NULL && params != NULL ? " and " : "", params != NULL ? params : "");
         describe_words(to, 2, line.bytes);
         describe_words(to, 6, boundary->why);
         text_free(&line);
@@ -380,6 +385,7 @@ void scenario_explain(const struct model *model, size_t width, struct text *out)
     explain_uses(model, to);
     text_add(to->out, "\n");
     describe_words(to, 0,
-                   model->has_leader ? "It has a leader. Clients can send requests to it with \"route\": \"leader\"."
-                                     : "It has no leader.");
+                   model->has_leader
+                       ? "This model has a leader. To send requests straight to it, set \"route\": \"leader\"."
+                       : "This model has no leader.");
 }

@@ -2,6 +2,7 @@
 
 #include "sim/check/checks.h"
 #include "sim/check/consistency/pacelc.h"
+#include "sim/run/words/phrase.h"
 #include "sim/scenario/cases.h"
 #include "sim/scenario/read/reader.h"
 
@@ -65,12 +66,16 @@ static void read_bounds(cJSON *goal, const char *at, int bound) {
     }
 }
 
-/* " in healing", " from 5s to 10s", or nothing; `end` is where the bounds begin. */
+/* " in healing", ' during "healing"', " from 5s to 10s", or nothing; `end` is where the bounds begin. */
 static bool read_window(cJSON *goal, const char *at, const char *end) {
     char *text = copy(at, end), *to = strstr(text, " to ");
     bool is_good = *text == '\0';
     if (strncmp(text, "in ", 3) == 0) {
         cJSON_AddStringToObject(goal, "window", text + 3);
+        is_good = true;
+    } else if (strncmp(text, "during \"", 8) == 0 && phrase_ends_with(text + 8, "\"")) {
+        text[strlen(text) - 1] = '\0';
+        cJSON_AddStringToObject(goal, "window", text + 8);
         is_good = true;
     } else if (strncmp(text, "from ", 5) == 0 && to != NULL) {
         cJSON *window = cJSON_AddObjectToObject(goal, "window");
@@ -109,6 +114,11 @@ static bool read_about(cJSON *goal, const struct check *check, const char *at, c
     return is_good;
 }
 
+static bool asks_for_label(const char *rest) {
+    return (strncmp(rest, " is the ", 8) == 0 || strncmp(rest, " should be the ", 15) == 0) &&
+           (phrase_ends_with(rest, " the label") || phrase_ends_with(rest, " the PACELC label"));
+}
+
 static cJSON *read_json(const char *words) {
     cJSON *goal = cJSON_Parse(words);
     if (!cJSON_IsObject(goal)) {
@@ -136,8 +146,7 @@ cJSON *goal_read(const char *words, struct text *error) {
     bool is_good = true;
     if (strcmp(subject, "sometimes") == 0 && rest[0] == ' ') {
         cJSON_AddStringToObject(goal, "sometimes", rest + 1);
-    } else if (pacelc_is_label(subject) &&
-               (*rest == '\0' || strcmp(rest, " is the label") == 0 || strcmp(rest, " should be the label") == 0)) {
+    } else if (pacelc_is_label(subject) && (*rest == '\0' || asks_for_label(rest))) {
         cJSON_AddStringToObject(goal, "pacelc", subject);
     } else if (strcmp(rest, " holds") == 0 || (*rest == '\0' && check_find(subject) != NULL)) {
         cJSON_AddStringToObject(goal, "check", subject);

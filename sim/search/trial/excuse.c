@@ -9,7 +9,7 @@
 
 const struct excuse_words excuse_words[EXCUSE_COUNT] = {
     [EXCUSE_NO_QUORUM] = {"no_quorum", "left no quorum of the voters"},
-    [EXCUSE_NOTHING_TO_JUDGE] = {"nothing_to_judge", "gave the checks nothing to judge"},
+    [EXCUSE_NOTHING_TO_JUDGE] = {"nothing_to_judge", "left \"majority-serves\" and \"convergence\" undecided"},
     [EXCUSE_TIME] = {"more_time", "needed more time"},
     [EXCUSE_OVERLOAD] = {"overload", "overloaded the leader"},
     [EXCUSE_FRESH_FAILS] = {"fresh_cluster_fails", "would stop a fresh cluster too"},

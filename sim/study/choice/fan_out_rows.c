@@ -100,7 +100,7 @@ static const struct {
     [LINE_READS] = {"items read", " ", "for each page"},
     [LINE_WORK] = {"work", ": ", "items for an average request"},
     [LINE_HITS] = {"pages from the cache", "", ""},
-    [LINE_STALE] = {"pages that miss a post", ", ", "and the oldest missing post"},
+    [LINE_STALE] = {"pages that miss a post", ", ", "and that post's max age"},
     [LINE_PAGE_TIME] = {"time for a page", ", ", ""},
     [LINE_DELIVERY] = {"time until all can see a post", ", ", "median/max"},
     [LINE_CELEBRITY_POSTS] = {"posts by celebrities", "", ""},
@@ -124,7 +124,7 @@ struct phrase fan_out_detail(const struct choice *choice, enum fan_out_line line
     for (uint32_t i = 0; i < choice->row_count && line == LINE_PAGE_TIME; i++) {
         const struct fan_out_class *pages = heaviest_pages(choice, &choice->rows[i]);
         if (pages != NULL) {
-            return phrase_of("if the reader follows %s", phrase_count(round(pages->others)).text);
+            return phrase_of("if the reader follows %s users", phrase_count(round(pages->others)).text);
         }
     }
     if (line == LINE_WORK && fan_out_work_is_time(choice)) {

@@ -476,7 +476,7 @@ struct phrase choice_stale(const struct choice_row *row, uint32_t period) {
 
 struct phrase choice_oldest(const struct choice_row *row, uint32_t period) {
     const struct row_period *it = &row->periods[period];
-    return it->oldest_s > 0 ? phrase_of("up to %s", phrase_seconds(it->oldest_s).text) : (struct phrase){""};
+    return it->oldest_s > 0 ? phrase_of("max age %s", phrase_seconds(it->oldest_s).text) : (struct phrase){""};
 }
 
 static const char *deadline_words(const struct choice *choice, uint32_t period) {

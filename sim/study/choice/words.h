@@ -37,7 +37,7 @@ struct phrase choice_failures(const struct choice *choice,
                               const struct row_cell *cell);                          /* "12% fail", "not served", "" */
 struct phrase choice_cell(const struct choice *choice, const struct row_cell *cell); /* "92 ms, 12% fail" */
 struct phrase choice_stale(const struct choice_row *row, uint32_t period);           /* "never", "none", "2.4%" */
-struct phrase choice_oldest(const struct choice_row *row, uint32_t period);          /* "up to 75 ms"; or "" */
+struct phrase choice_oldest(const struct choice_row *row, uint32_t period);          /* "max age 75 ms"; or "" */
 struct phrase choice_recovery(const struct choice *choice, const struct choice_row *row, uint32_t period); /* "0.3 s" */
 bool choice_is_never_stale(const struct choice_row *row); /* it guarantees that, and no run has refuted it */
 #define CLOCKS_MARK "†"

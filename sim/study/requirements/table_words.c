@@ -249,7 +249,7 @@ static bool has_kind(const struct scenario *scenario, enum expectation_kind kind
 
 static struct phrase machine_words(const struct scenario *design) {
     const uint32_t cores = design->systems[design->workload_count > 0 ? design->workloads[0].target : 0].cores;
-    return design->machine.is_ideal ? phrase_of("free processors and ports")
+    return design->machine.is_ideal ? phrase_of("unlimited CPU and NIC bandwidth")
                                     : phrase_fill("{} {core|cores} a node", phrase_count(cores).text, cores == 1, "");
 }
 

@@ -543,9 +543,9 @@ START_TEST(detail_names_the_operations_in_conflict_and_no_others) {
                      "  client 2: write 49, from 4.800 s to 4.810 s\n"
                      "  client 2: write 50, from 4.900 s to 4.910 s\n"
                      "  client 4: read 49, from 6.000 s to 6.010 s\n"
-                     "Each operation must take effect at one moment between its two times; without a reply, at any "
-                     "later moment or never. No choice of moments explains all results.\n"
-                     "The operations that completed earlier do fit in an order, which ends with the value 50.");
+                     "Each operation must take effect at one moment between its start and its end. One that "
+                     "got no reply may take effect later, or never. No such order gives these results.\n"
+                     "The operations that ended before it are linearizable, and leave the value 50.");
 }
 END_TEST
 
@@ -578,9 +578,9 @@ START_TEST(detail_says_what_each_kind_of_operation_did) {
                      "  client 4: increment 2, giving 6, from 0.040 s to 0.050 s\n"
                      "  client 5: increment 5, from 0.052 s, without a reply\n"
                      "  client 6: cas 9 to 10, done, from 0.060 s to 0.070 s\n"
-                     "Each operation must take effect at one moment between its two times; without a reply, at any "
-                     "later moment or never. No choice of moments explains all results.\n"
-                     "The operations that completed earlier do fit in an order, which ends with the value 6.");
+                     "Each operation must take effect at one moment between its start and its end. One that "
+                     "got no reply may take effect later, or never. No such order gives these results.\n"
+                     "The operations that ended before it are linearizable, and leave the value 6.");
 }
 END_TEST
 

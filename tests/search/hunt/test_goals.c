@@ -68,7 +68,9 @@ START_TEST(words_become_the_json_of_a_scenario) {
         {"a.b from 2 s to 5 s exactly 1", "{'metric':'a.b','window':{'from':'2 s','to':'5 s'},'equals':1}"},
         {"a.b at most 5 ms at least 1 ms", "{'metric':'a.b','at_most':'5 ms','at_least':'1 ms'}"},
         {"sometimes crash while partition", "{'sometimes':'crash while partition'}"},
+        {"a.b during \"healing\" exactly 1", "{'metric':'a.b','window':'healing','equals':1}"},
         {"PC/EC is the label", "{'pacelc':'PC/EC'}"},
+        {"PC/EC should be the PACELC label", "{'pacelc':'PC/EC'}"},
         {"linearizable", "{'check':'linearizable'}"},
         {"no-deadlocks in db.a", "{'check':'no-deadlocks','in':'db.a'}"},
         {"linearizable holds", "{'check':'linearizable'}"}};

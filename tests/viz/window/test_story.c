@@ -583,9 +583,9 @@ START_TEST(a_split_vote_shows_its_candidates) {
     struct loaded_run *loaded = load("scenarios/raft/two-candidates.json");
     const struct story *story = &loaded->facts->story;
     const struct story_line *split =
-        expect_lines(story, (const char *[]){"a split vote: store/1 and store/3 stand in term 13", NULL});
-    expect_lines(
-        story, (const char *[]){"store/1, store/2 and store/3 stand in term 1,", "is elected leader of term 11", NULL});
+        expect_lines(story, (const char *[]){"a split vote: store/1 and store/3 are candidates in term 13", NULL});
+    expect_lines(story, (const char *[]){"store/1, store/2 and store/3 are candidates in term 1,",
+                                         "is elected leader of term 11", NULL});
     ck_assert(slide_shows(loaded, split, "candidate") && !slide_shows(loaded, split, "follower"));
     ck_assert_ptr_nonnull(strstr(split[1].text, "store/1 is elected leader of term 16"));
     loaded_run_free(loaded);

@@ -430,8 +430,8 @@ static struct phrase split_vote_words(const struct teller *teller, uint32_t spli
             rivals |= it->deed.others | bit_of(teller->run, it->trigger.sender);
         }
     }
-    return phrase_of("a split vote: %s stand in %s %" PRIu64
-                     ", and nobody wins; %u candidacies fail, up to %s %" PRIu64,
+    return phrase_of("a split vote: %s are candidates in %s %" PRIu64
+                     ", and none wins; in all, %u attempts to get elected fail, the last in %s %" PRIu64,
                      deed_members(teller->run, first->node, rivals).text, noun, first->deed.round, failures.count, noun,
                      failures.highest);
 }

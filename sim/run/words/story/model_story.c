@@ -152,7 +152,7 @@ static void tell(const struct teller *teller, const struct burst *burst, struct 
     if (line->is_lasting && at < size) {
         char until[32];
         units_print_duration(until, sizeof until, (double)burst->until / 1e9);
-        snprintf(line->text + at, size - at, ", until %s", until);
+        snprintf(line->text + at, size - at, ", the last time at %s", until);
     }
 }
 
