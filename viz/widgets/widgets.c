@@ -154,11 +154,25 @@ static bool continues_letter(char byte) {
     return ((unsigned char)byte & 0xC0) == 0x80;
 }
 
+/* The start of the letter that ends at `end`. */
+static size_t letter_before(const char *text, size_t end) {
+    while (end > 0 && continues_letter(text[--end])) {
+    }
+    return end;
+}
+
+static bool ends_within_letter(const char *text, size_t length) {
+    const size_t start = letter_before(text, length);
+    const unsigned char first = (unsigned char)text[start];
+    const size_t bytes = first >= 0xF0 ? 4 : first >= 0xE0 ? 3 : first >= 0xC0 ? 2 : 1;
+    return length > 0 && length - start < bytes;
+}
+
 /* A letter has up to four bytes, and never gets only some of them. */
 void typing_add(struct typing *typing, char byte) {
     const size_t length = typing->is_selected ? 0 : strlen(typing->text);
     const bool has_room = length + (continues_letter(byte) ? 1 : 4) < sizeof typing->text;
-    const bool is_stray = continues_letter(byte) && (length == 0 || (unsigned char)typing->text[length - 1] < 0x80);
+    const bool is_stray = continues_letter(byte) && !ends_within_letter(typing->text, length);
     if (has_room && !is_stray && (unsigned char)byte >= ' ') {
         typing->text[length] = byte;
         typing->text[length + 1] = '\0';
@@ -167,19 +181,18 @@ void typing_add(struct typing *typing, char byte) {
 }
 
 void typing_erase(struct typing *typing) {
-    size_t length = typing->is_selected ? 0 : strlen(typing->text);
-    while (length > 0 && continues_letter(typing->text[--length])) {
-    }
-    typing->text[length] = '\0';
+    typing->text[letter_before(typing->text, typing->is_selected ? 0 : strlen(typing->text))] = '\0';
     typing->is_selected = false;
 }
 
 /* A text that is too long shows its end, where the user types. */
 static void draw_typing(struct canvas *canvas, struct rect room, const struct typing *typing) {
-    const char *shown = typing->text;
-    while (*shown != '\0' && (continues_letter(*shown) || canvas_measure(canvas, TYPE_BODY, shown) > room.width)) {
-        shown++;
+    const char *text = typing->text;
+    size_t start = strlen(text);
+    while (start > 0 && canvas_measure(canvas, TYPE_BODY, text + letter_before(text, start)) <= room.width) {
+        start = letter_before(text, start);
     }
+    const char *shown = text + start;
     const double width = canvas_measure(canvas, TYPE_BODY, shown), y = room.y + room.height / 2;
     if (typing->is_selected) {
         canvas_rect(canvas, (struct rect){room.x - 1, y - 9, width + 2, 18}, pen_fill(INK_BLUE, 0.2));

@@ -1,6 +1,7 @@
 #include "viz/canvas/canvas.h"
 
 #include "tests/viz/made_facts.h"
+#include "viz/widgets/widgets.h"
 
 #include <check.h>
 #include <math.h>
@@ -59,6 +60,27 @@ START_TEST(paragraphs_break_between_words_and_lose_nothing) {
     ck_assert_uint_eq(canvas_paragraph(canvas, 10, 220, 120, 17, 2, TYPE_BODY, INK_TEXT, text), 2);
     ck_assert(canvas_label(canvas, lines + 1)->was_shortened);
     canvas_free(canvas);
+}
+END_TEST
+
+START_TEST(a_narrow_paragraph_keeps_characters_whole) {
+    struct canvas *canvas = canvas_new(CANVAS_PNG, 400, 400, THEME_LIGHT, "t");
+    ck_assert_uint_eq(canvas_paragraph_lines(canvas, 1, TYPE_BODY, "ä€b"), 3);
+    canvas_free(canvas);
+}
+END_TEST
+
+START_TEST(a_full_field_keeps_characters_whole) {
+    static const char *const letters[] = {"ü", "€", "😀"};
+    struct typing typing = typing_begin("");
+    for (size_t i = 0; i < sizeof typing.text; i++) {
+        for (const char *byte = letters[_i]; *byte != '\0'; byte++) {
+            typing_add(&typing, *byte);
+        }
+    }
+    size_t at;
+    ck_assert_uint_gt(strlen(typing.text), 500);
+    ck_assert(text_is_utf8(typing.text, strlen(typing.text), &at));
 }
 END_TEST
 
@@ -143,6 +165,8 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, labels_are_recorded_with_rectangle_and_clip);
     tcase_add_test(tests, text_within_is_shortened_at_a_character);
     tcase_add_test(tests, paragraphs_break_between_words_and_lose_nothing);
+    tcase_add_test(tests, a_narrow_paragraph_keeps_characters_whole);
+    tcase_add_loop_test(tests, a_full_field_keeps_characters_whole, 0, 3);
     tcase_add_test(tests, text_has_contrast_on_every_ground);
     tcase_add_test(tests, each_form_begins_as_its_kind_of_file);
     tcase_add_test(tests, markup_is_well_formed_and_escaped);
