@@ -12,30 +12,25 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { KEPT_TEXTS = 2048 };
+enum { KEPT_TEXTS = 4096 };
 
-/* Laying out a text takes longer than drawing it, and the frames of a window have mostly the same texts. */
-struct kept_text {
+/* Laying out a text takes longer than drawing it. A window makes new canvases for each change, with mostly the same
+ * texts, so all canvases share these. */
+static struct kept_text {
     PangoLayout *layout; /* NULL: the entry is unused */
     char *text;
     enum type_style style;
-    int width, height; /* in pango's units */
-};
+    enum canvas_form form; /* of the canvas that has made the layout */
+    double scale;          /* likewise */
+    int width, height;     /* in pango's units */
+} kept_texts[KEPT_TEXTS];
 
 struct device {
     cairo_surface_t *surface;
     cairo_t *cairo;
     PangoLayout *layout; /* the pattern of all others */
     PangoFontDescription *fonts[TYPE_COUNT];
-    struct kept_text *texts; /* KEPT_TEXTS of them, by a hash of text and style */
 };
-
-/* The texts of the canvas that ended last. A window makes a new canvas for each change, with mostly the same texts. */
-static struct kept_texts {
-    struct kept_text *texts;
-    enum canvas_form form;
-    double scale;
-} last_texts;
 
 /* ---- Creating and finishing a canvas ---- */
 
@@ -113,12 +108,6 @@ void device_begin(struct canvas *canvas, const char *title) {
     cairo_set_font_options(canvas->device->cairo, options);
     cairo_font_options_destroy(options);
     make_fonts(canvas);
-    if (last_texts.texts != NULL && last_texts.form == canvas->form && last_texts.scale == canvas->scale) {
-        canvas->device->texts = last_texts.texts;
-        last_texts.texts = NULL;
-    } else {
-        canvas->device->texts = memory_new(KEPT_TEXTS, sizeof *canvas->device->texts);
-    }
 }
 
 const char *device_refusal(enum canvas_form form) {
@@ -152,14 +141,6 @@ void device_end(struct canvas *canvas) {
     for (int style = 0; style < TYPE_COUNT; style++) {
         pango_font_description_free(canvas->device->fonts[style]);
     }
-    for (int i = 0; i < KEPT_TEXTS && last_texts.texts != NULL; i++) {
-        if (last_texts.texts[i].layout != NULL) {
-            g_object_unref(last_texts.texts[i].layout);
-            free(last_texts.texts[i].text);
-        }
-    }
-    free(last_texts.texts);
-    last_texts = (struct kept_texts){canvas->device->texts, canvas->form, canvas->scale};
     g_object_unref(canvas->device->layout);
     cairo_destroy(canvas->device->cairo);
     cairo_surface_destroy(canvas->device->surface);
@@ -171,9 +152,14 @@ void device_end(struct canvas *canvas) {
 /* The result is valid until the next call. */
 static const struct kept_text *lay_out(struct canvas *canvas, enum type_style style, const char *text) {
     struct device *device = canvas->device;
-    struct kept_text *kept = &device->texts[hash_add(hash_text(text), style) % KEPT_TEXTS];
-    if (kept->layout == NULL) {
+    struct kept_text *kept = &kept_texts[hash_add(hash_add(hash_text(text), style), canvas->form) % KEPT_TEXTS];
+    if (kept->layout == NULL || kept->form != canvas->form || kept->scale != canvas->scale) {
+        if (kept->layout != NULL) {
+            g_object_unref(kept->layout);
+        }
         kept->layout = pango_layout_copy(device->layout);
+        kept->form = canvas->form;
+        kept->scale = canvas->scale;
     } else if (kept->style == style && strcmp(kept->text, text) == 0) {
         return kept;
     }
