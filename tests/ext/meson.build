@@ -168,7 +168,7 @@ endforeach
 
 # In several tests, because all parts together take nearly as long as a test may.
 foreach name, parts : {'': ['question', 'workbench', 'designs', 'walk'], '-drawing': ['layout', 'checkout', 'regions', 'atlas', 'wander'],
-                       '-race': ['race', 'feeds'], '-site': ['practice', 'program', 'report', 'site']}
+                       '-race': ['race', 'feeds'], '-site': ['practice', 'program', 'report', 'site'], '-touch': ['touch', 'truth']}
   test('ext-web-page' + name, find_program('web/page'), args: [spacelike, meson.project_build_root(), parts],
     protocol: 'tap', suite: 'strict', priority: 10)
 endforeach
