@@ -334,7 +334,7 @@ static const struct model_metric metrics[] = {
 static const struct metric_story stories[] = {
     {LG_METRIC_LED, "{node} becomes leader of {count} partition{s}"},
     {LG_METRIC_TRUNCATED, "{node} discards {sum} record{s} that the new leader lacks"},
-    {LG_METRIC_EXPELLED, "{system} expels {count} unresponsive consumer{s}"},
+    {LG_METRIC_EXPELLED, "a broker of {system} expels an unresponsive consumer from its group"},
     {LG_METRIC_REBALANCE, "{system} rebalances its consumer groups"},
     {0, NULL},
 };

@@ -353,7 +353,8 @@ struct phrase luck_words(const struct luck *luck) {
         return (struct phrase){""};
     }
     if (!luck->has_failed) {
-        return phrase_of("no expectation fails with seeds %" PRIu64 " to %" PRIu64, luck->first_seed, luck->last_seed);
+        return phrase_of("repeated with seeds %" PRIu64 " to %" PRIu64 ": no expectation fails", luck->first_seed,
+                         luck->last_seed);
     }
     return phrase_of("seed %" PRIu64 " holds, but only by luck: seed %" PRIu64 " fails", luck->first_seed,
                      luck->last_seed);

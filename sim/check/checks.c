@@ -308,7 +308,7 @@ static bool judge_littles_law(const struct check_question *question, struct chec
 #define OF_ORDERS                                                                                                      \
     .judge = judge_added, .counts = "orders", .evidence = CHECK_END, .owner = CHECK_OF_WORKLOAD,                       \
     .family = CHECK_ORDERS, .needs = CHECK_NEEDS_SILENCE
-#define OF_PROBES .counts = "probes", .evidence = CHECK_PROBES, .owner = CHECK_OF_SYSTEM, .ignores_reads = true
+#define OF_PROBES .counts = "protocol events", .evidence = CHECK_PROBES, .owner = CHECK_OF_SYSTEM, .ignores_reads = true
 #define OF_STEPS OF_PROBES, .judge = judge_steps, .is_supporting = true, .is_quiet = true
 #define OF_LAWS                                                                                                        \
     .judge = laws_judge, .counts = "steps", .variant = OWN_CHECKS_VARIANT, .evidence = CHECK_PROBES,                   \

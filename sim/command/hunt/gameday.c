@@ -178,7 +178,10 @@ static void print_end(const struct scenario *scenario, const struct gameday *day
         printf("It takes %u faults %s: every smaller combination was tried", least,
                broken->is_in_turn || gameday_keeps_times(scenario) ? "at their own times" : "at the same time");
     }
-    printf(", with %" PRIu64 " seed%s.\n", seeds, seeds == 1 ? "" : "s each");
+    printf(", with %" PRIu64 " seed%s.\n", seeds,
+           seeds == 1                           ? ""
+           : gameday_fault_count(scenario) == 1 ? "s"
+                                                : "s each");
     uint32_t open = 0, failing = 0, lossy = 0;
     for (uint32_t i = 1; i < day->count; i++) {
         failing += day->sets[i].failed > many_failures;

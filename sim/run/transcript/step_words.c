@@ -73,6 +73,12 @@ const char *step_hindrance_words(enum hindrance hindrance) {
 
 static struct phrase fate_of_send(const struct step_style *style, const struct run_send *send) {
     const char *reason = send->fault != NULL ? send->fault : step_hindrance_words(send->hindrance);
+    const struct phrase named = phrase_of("the fault \"%s\"", reason);
+    if (style->is_brief) { /* its reader may not know the scenario's faults */
+        reason = send->fault != NULL                          ? named.text
+                 : send->hindrance == HINDRANCE_RECEIVER_DOWN ? "the receiver is down"
+                                                              : reason;
+    }
     if (send->arrivals > 1) {
         return phrase_of(" (arrives %u times)", send->arrivals);
     }

@@ -81,7 +81,7 @@ static const char *judged_verb_of(const struct run_expectation *judged) {
     const struct expectation *expectation = judged->expectation;
     const bool is_met = judged->verdict == VERDICT_HOLDS && !judged->is_gone;
     if (expectation->kind == EXPECT_FAULT) {
-        return is_met ? " takes effect" : " should take effect";
+        return is_met ? " affects" : " should affect";
     }
     if (expectation->kind == EXPECT_PACELC) {
         return is_met ? " is the PACELC label" : " should be the PACELC label";
@@ -153,7 +153,7 @@ static void add_words(const struct expectation *expectation, const struct run_ex
         add_bound(expectation, "exactly", expectation->equal, out);
     }
     if (tells_fault && (expectation->has_low || expectation->has_high || expectation->has_equal)) {
-        text_add(out, phrase_ends_with(out->bytes, " 1") ? " time" : " times");
+        text_add(out, phrase_ends_with(out->bytes, " 1") ? " message, write or node" : " messages, writes or nodes");
     }
 }
 

@@ -265,13 +265,19 @@ static void explain_conditions(const struct model *model, const char *unless, co
     describe_words(to, 6, strchr(unless, ';') != NULL ? "unless one of these is true:" : "unless:");
     for (const char *at = unless; *at != '\0'; at += strspn(at, "; ")) {
         const int length = (int)strcspn(at, ";");
+        const char *name = strncmp(at, "or ", 3) == 0 ? at + 3 : at;
         struct text line = {0};
         char first[64];
-        snprintf(first, sizeof first, "%.*s", (int)strcspn(at, "; "), at);
-        const bool is_setting = traits_parameter(model, first) != NULL && strncmp(at + strlen(first), " is ", 4) == 0;
-        const int named = is_setting ? (int)strlen(first) : 0;
-        text_add(&line, is_setting ? "- the parameter \"%.*s\"%.*s" : "- %.*s%.*s", named, at, length - named,
-                 at + named);
+        snprintf(first, sizeof first, "%.*s", (int)strcspn(name, "; "), name);
+        const char *rest = name + strlen(first);
+        if (traits_parameter(model, first) != NULL && strncmp(rest, " is ", 4) == 0) {
+            const bool is_other = strncmp(rest, " is not ", 8) == 0;
+            rest += is_other ? 8 : 4;
+            text_add(&line, "- %.*sthe parameter \"%s\" is %s%.*s", (int)(name - at), at, first,
+                     is_other ? "anything but " : "", (int)(at + length - rest), rest);
+        } else {
+            text_add(&line, "- %.*s", length, at);
+        }
         describe_words(to, 6, line.bytes);
         text_free(&line);
         at += length;

@@ -172,7 +172,7 @@ START_TEST(expectations_count_in_the_sets_that_have_their_faults) {
                                    "{'metric':'read.throughput','window':'idle','at_least':1000}]}",
             (struct gameday_options){.first = 5, .last = 6, .least = 1, .most = 1});
     expect_sets(&day, sets, 4);
-    ck_assert_str_eq(day.sets[2].why, "fault \"two\" should take effect at least 5 times: 1");
+    ck_assert_str_eq(day.sets[2].why, "fault \"two\" should affect at least 5 messages, writes or nodes: 1");
     ck_assert_str_eq(day.sets[3].why, "read.throughput during \"idle\" at least 1 k/s: 0/s");
     ck_assert(day.sets[2].seed == 5 && day.sets[3].seed == 5);
     gameday_free(&day);

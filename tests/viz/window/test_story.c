@@ -457,7 +457,7 @@ START_TEST(a_stale_read_is_shown_when_the_replica_answers) {
         strstr(it->explanation.text, "store/3 answers the read with version 13, because version 14 reaches it only"));
     ck_assert_ptr_nonnull(strstr(it->explanation.text, "store/1 confirmed the write"));
     expect_lines(&loaded->facts->story,
-                 (const char *[]){"with version 13, after 1.3 ms; it was only on store/3", NULL});
+                 (const char *[]){"with version 13, after 1.3 ms; that version was only on store/3", NULL});
     loaded_run_free(loaded);
 }
 END_TEST

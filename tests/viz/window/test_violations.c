@@ -461,7 +461,7 @@ END_TEST
 START_TEST(causes_follow_the_key_or_the_post) {
     static const char *const cases[][2] = {{"quorum-Q02", "(as a hint)"},
                                            {"quorum-Q03", "goes back from version"},
-                                           {"quorum-Q04", "it was on no replica"},
+                                           {"quorum-Q04", "that version was on no replica"},
                                            {"quorum-Q06", "drops its hint"},
                                            {"feed-F01", "asks to follow"},
                                            {"feed-F02", "has pushed the post"},

@@ -131,7 +131,7 @@ struct phrase key_story_holders(const struct key_story *story, const struct oper
             count++;
         }
     }
-    return phrase_of("; it was %son %s", count == 1 ? "only " : "", count > 0 ? names.text : "no replica");
+    return phrase_of("; that version was %son %s", count == 1 ? "only " : "", count > 0 ? names.text : "no replica");
 }
 
 static const struct operation *find_write(const struct key_story *story, uint64_t value) {

@@ -46,8 +46,8 @@ static void print_certainty(const struct scenario *scenario, const struct turnin
         printf("More --futures may show why some do not fail.\n");
     }
     if (scenario->fault_count > 0) {
-        printf("All branches have the same faults: `spacelike gameday` shows which of them are needed, and\n"
-               "`spacelike shrink` removes everything that is not needed.\n");
+        printf("All branches have the same faults: `spacelike gameday` shows which of them cause the failure, and\n"
+               "`spacelike shrink` removes everything that the failure does not need.\n");
     } else {
         printf("`spacelike shrink` removes everything that the failure does not need.\n");
     }
