@@ -102,9 +102,12 @@ class Window:
     def says(self, text):
         return self.wait(lambda: text in self.title())
 
+    def has_run(self):
+        return self.wait(lambda: "| simulating" not in self.title())
+
     def click(self, words, place):
         """The title promises what a click does. Afterwards it says what the picture shows."""
-        self.wait(lambda: "| simulating" not in self.title())
+        self.has_run()
         is_there = self.wait(lambda: self.do("mousemove", 1, HEIGHT - 1, "mousemove", *place, "sleep", 0.1) or f"Click: {words}" in self.title())
         self.do("click", 1, "mousemove", 1, HEIGHT - 1)
         return is_there and self.wait(lambda: "| Click: " not in self.title())
