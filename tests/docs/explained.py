@@ -45,7 +45,7 @@ def listed(kind):
 def model_and_key(name):
     """What `explain` says about the model, and about the part of a scenario. Some names, such as "queue", are both."""
     lines = explained(name)
-    end = next((at + 1 for at, line in enumerate(lines) if re.match("It has (a|no) leader", line)), 0)
+    end = next((at + 1 for at, line in enumerate(lines) if re.match("This model has (a|no) leader", line)), 0)
     return lines[:end], lines[end + 1:] if end else lines
 
 

@@ -82,10 +82,8 @@ static struct phrase limit_words(const struct scenario *scenario, const struct s
     const struct phrase survived = survived_words(survival, limit);
     struct phrase fatal = survival_fatal_words(scenario, limit);
     if (limit->nodes == 0 && !is_named_as_fatal_place(scenario, limit, limit->fatal_nodes[0])) {
-        const bool reads_as_place = survived.text[0] != '\0' && names_by_place(scenario, limit->fatal_nodes[0]);
-        fatal =
-            phrase_of("%s%s%s%s", reads_as_place ? "the node " : "", names_target(scenario, limit->fatal_nodes[0]).text,
-                      fatal.text[0] != '\0' ? " or " : "", fatal.text);
+        fatal = phrase_of("%s%s%s", names_target(scenario, limit->fatal_nodes[0]).text,
+                          fatal.text[0] != '\0' ? " or " : "", fatal.text);
     }
     if (survived.text[0] == '\0') {
         return phrase_of("nothing (service stops if %s is lost)", fatal.text);
