@@ -10,7 +10,7 @@ enum {
     WIDEST_HEADING = 220,
     INSET = 6,
     P99_WIDTH = 62,
-    STALE_WIDTH = 78,
+    STALE_WIDTH = 96,
     RECOVERY_WIDTH = 84,
     SMALL_LINE = 14,
     MOST_LINES = 6
