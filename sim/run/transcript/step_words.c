@@ -71,14 +71,16 @@ const char *step_hindrance_words(enum hindrance hindrance) {
     return reasons[hindrance];
 }
 
-static struct phrase fate_of_send(const struct step_style *style, const struct run_send *send) {
-    const char *reason = send->fault != NULL ? send->fault : step_hindrance_words(send->hindrance);
-    const struct phrase named = phrase_of("the fault \"%s\"", reason);
-    if (style->is_brief) { /* its reader may not know the scenario's faults */
-        reason = send->fault != NULL                          ? named.text
-                 : send->hindrance == HINDRANCE_RECEIVER_DOWN ? "the receiver is down"
-                                                              : reason;
+/* The reader of a brief step may not know the scenario's faults. */
+static struct phrase reason_of(const struct step_style *style, const struct run_send *send) {
+    if (send->fault != NULL) {
+        return phrase_of(style->is_brief ? "the fault \"%s\"" : "%s", send->fault);
     }
+    const bool says_who = style->is_brief && send->hindrance == HINDRANCE_RECEIVER_DOWN;
+    return phrase_of("%s%s", says_who ? "the receiver is " : "", step_hindrance_words(send->hindrance));
+}
+
+static struct phrase fate_of_send(const struct step_style *style, const struct run_send *send) {
     if (send->arrivals > 1) {
         return phrase_of(" (arrives %u times)", send->arrivals);
     }
@@ -86,13 +88,13 @@ static struct phrase fate_of_send(const struct step_style *style, const struct r
         return phrase_of(" (its machine takes it)");
     }
     if (step_send_is_lost(send)) {
-        return phrase_of(" (%s: %s)", send->left < 0 ? "never sent" : "lost", reason);
+        return phrase_of(" (%s: %s)", send->left < 0 ? "never sent" : "lost", reason_of(style, send).text);
     }
     if (send->hindrance != HINDRANCE_NONE && send->arrivals == 1) {
-        return phrase_of(" (held up until %.6f s: %s)", (double)send->arrived / 1e9, reason);
+        return phrase_of(" (held up until %.6f s: %s)", (double)send->arrived / 1e9, reason_of(style, send).text);
     }
     if (send->hindrance != HINDRANCE_NONE) {
-        return phrase_of(" (held up: %s)", reason);
+        return phrase_of(" (held up: %s)", reason_of(style, send).text);
     }
     return phrase_of("%s", send->arrivals == 0 && style->has_fates ? " (still on its way)" : "");
 }
