@@ -308,7 +308,8 @@ static void say_conflict(struct explanation *explanation, const struct linear_wi
         verdict_add(result, "\nEach operation must take effect at one moment between its start and its end. One that "
                             "got no reply may take effect later, or never. No such order gives these results.");
     }
-    verdict_add(result, "\nUp to that result, the history is linearizable, and the key holds the value %" PRId64 ".",
+    verdict_add(result,
+                "\nBefore that result, the history is linearizable. One valid order leaves the value %" PRId64 ".",
                 witness->path_value);
 }
 

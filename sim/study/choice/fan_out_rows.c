@@ -124,7 +124,8 @@ struct phrase fan_out_detail(const struct choice *choice, enum fan_out_line line
     for (uint32_t i = 0; i < choice->row_count && line == LINE_PAGE_TIME; i++) {
         const struct fan_out_class *pages = heaviest_pages(choice, &choice->rows[i]);
         if (pages != NULL) {
-            return phrase_of("if the reader follows %s users", phrase_count(round(pages->others)).text);
+            const double users = round(pages->others);
+            return phrase_fill("if the reader follows {} {user|users}", phrase_count(users).text, users == 1, "");
         }
     }
     if (line == LINE_WORK && fan_out_work_is_time(choice)) {

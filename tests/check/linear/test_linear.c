@@ -545,7 +545,7 @@ START_TEST(detail_names_the_operations_in_conflict_and_no_others) {
                      "  client 4: read 49, from 6.000 s to 6.010 s\n"
                      "Each operation must take effect at one moment between its start and its end. One that "
                      "got no reply may take effect later, or never. No such order gives these results.\n"
-                     "Up to that result, the history is linearizable, and the key holds the value 50.");
+                     "Before that result, the history is linearizable. One valid order leaves the value 50.");
 }
 END_TEST
 
@@ -580,7 +580,7 @@ START_TEST(detail_says_what_each_kind_of_operation_did) {
                      "  client 6: cas 9 to 10, done, from 0.060 s to 0.070 s\n"
                      "Each operation must take effect at one moment between its start and its end. One that "
                      "got no reply may take effect later, or never. No such order gives these results.\n"
-                     "Up to that result, the history is linearizable, and the key holds the value 6.");
+                     "Before that result, the history is linearizable. One valid order leaves the value 6.");
 }
 END_TEST
 

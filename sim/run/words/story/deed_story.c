@@ -431,7 +431,7 @@ static struct phrase split_vote_words(const struct teller *teller, uint32_t spli
         }
     }
     return phrase_of("a split vote: %s are candidates in %s %" PRIu64
-                     ", and none wins; in all, %u attempts to get elected fail, the last in %s %" PRIu64,
+                     ", and none wins; in all, %u attempts to get elected fail, up to %s %" PRIu64,
                      deed_members(teller->run, first->node, rivals).text, noun, first->deed.round, failures.count, noun,
                      failures.highest);
 }
