@@ -59,7 +59,7 @@ brittle = declare_dependency(link_with: brittle_lib, dependencies: simulator)
 rig_lib = static_library('rig', 'load/rig.c', include_directories: root_includes, dependencies: load)
 rig = declare_dependency(link_with: rig_lib, dependencies: load)
 # A cluster of any model, run step by step, and random faults for Raft.
-stepped_lib = static_library('stepped', ['cluster.c', 'models/raft_random_faults.c', 'models/raft_plan.c'],
+stepped_lib = static_library('stepped', ['models/cluster.c', 'models/raft_random_faults.c', 'models/raft_plan.c'],
   include_directories: root_includes, dependencies: [models, checks])
 stepped = declare_dependency(link_with: stepped_lib, dependencies: [models, checks])
 
@@ -95,7 +95,7 @@ slow = ['command/start/new_model', 'ext/histories/recorded_objects',
   'search/hunt/test_swarm', 'ext/reproductions/test_theory', 'viz/pictures/test_pictures', 'viz/window/test_race', 'viz/window/test_player',
   'viz/window/test_staging']
 
-# One executable per file; it prints TAP (tests/check_main.h). A suite names the smallest size that runs a test: 'quick'
+# One executable per file; it prints TAP (tests/support/check_main.h). A suite names the smallest size that runs a test: 'quick'
 # for tests/run, 'strict' for .ci/run, 'full' for tests/run --full.
 units = {
   'base/test_arena': [base],
@@ -296,7 +296,7 @@ test('search-hunt-drawn_results', find_program('search/hunt/drawn_results'), arg
 endings = find_program('search/hunt/endings')
 test('search-hunt-endings', endings, args: [spacelike, drawn_runs], protocol: 'tap', suite: 'slow')
 test('search-hunt-endings-read', endings, args: [spacelike, drawn_runs, '100'], protocol: 'tap', suite: 'full')
-test('core_alone', find_program('core_alone'), args: [spacelike, drawn_runs, meson.project_build_root() / 'core'], protocol: 'tap',
+test('building-core_alone', find_program('building/core_alone'), args: [spacelike, drawn_runs, meson.project_build_root() / 'core'], protocol: 'tap',
   suite: 'strict')
 
 # The claims of models, with more seeds in each size. The longest hunts come in parts, so that little is lost if they are
@@ -416,16 +416,16 @@ test('runs-test_queue_reference', test_queue_reference, args: [files('data/runs/
   suite: 'full')
 
 # Scripts that print TAP.
-foreach name : ['tidy', 'prose', 'docs/links', 'docs/fields', 'fault_names', 'one_definition', 'draw_order', 'include_direction', 'joining', 'launcher', 'counting', 'mutate/selftest']
+foreach name : ['source/tidy', 'source/prose', 'docs/links', 'docs/fields', 'source/fault_names', 'source/one_definition', 'source/draw_order', 'source/include_direction', 'building/joining', 'building/launcher', 'runner/counting', 'mutate/selftest']
   test(name.replace('/', '-'), find_program(name), protocol: 'tap', suite: 'quick')
 endforeach
 
-test('formatting', find_program('formatting'), protocol: 'tap', suite: 'strict')
-test('sizes', find_program('sizes'), protocol: 'tap', suite: 'full')
+test('source-formatting', find_program('source/formatting'), protocol: 'tap', suite: 'strict')
+test('runner-sizes', find_program('runner/sizes'), protocol: 'tap', suite: 'full')
 
 # Scripts that run the program.
 scripts = [
-  'readme',
+  'docs/readme',
   'docs/reference',
   'check/three_runs',
   'command/about/completion',
@@ -600,7 +600,7 @@ test('docs-examples', find_program('docs/examples'), args: [spacelike, 'docs/gui
   'docs/how-to/read-a-run.md', 'docs/how-to/check-a-history.md',
   'docs/how-to/learn.md'], protocol: 'tap', suite: 'quick')
 test('docs-examples-all', find_program('docs/examples'), args: spacelike, protocol: 'tap', suite: 'full')
-test('container', find_program('container'), protocol: 'tap', suite: 'full')
+test('building-container', find_program('building/container'), protocol: 'tap', suite: 'full')
 
 # Tests the installed program without its sources.
 foreach which, suite : {'quick': 'strict', 'full': 'full'}
@@ -651,12 +651,12 @@ core = executable('portability_core', 'portability/core.c', dependencies: [model
 foreach which : ['quick', 'strict', 'full']
   test('portability-' + which, find_program('portability/run'), args: [which, core], protocol: 'tap', suite: which, priority: 10)
 endforeach
-test('analysis', find_program('analysis'), args: ['--build', meson.project_build_root(), '--all', '--required'], protocol: 'tap', suite: 'full',
+test('source-analysis', find_program('source/analysis'), args: ['--build', meson.project_build_root(), '--all', '--required'], protocol: 'tap', suite: 'full',
   priority: 5)
 # What a change has to pass in addition to the tests: linters and type checkers report nothing on new lines.
-test('analysis-new', find_program('analysis'), args: ['--build', meson.project_build_root(), '--required'], protocol: 'tap',
+test('source-analysis-new', find_program('source/analysis'), args: ['--build', meson.project_build_root(), '--required'], protocol: 'tap',
   suite: 'lint')
-test('linting', find_program('linting'), args: meson.project_build_root(), protocol: 'tap', suite: 'lint', is_parallel: false) # both fetch tsc
+test('source-linting', find_program('source/linting'), args: meson.project_build_root(), protocol: 'tap', suite: 'lint', is_parallel: false) # both fetch tsc
 # Reads damaged copies of the given scenarios, for a limited number of rounds; with clang,
 # -Dc_args=-DFUZZ_WITH_LIBFUZZER and -fsanitize=fuzzer, libFuzzer drives it instead.
 fuzz_scenario = executable('fuzz_scenario', ['fuzz/fuzz_scenario.c', 'fuzz/mutate.c'], dependencies: fake_model)

@@ -2,7 +2,7 @@
  * twin it takes 10 ms. Times are in milliseconds. */
 #include "sim/account/service/faults.h"
 #include "sim/account/service/normal.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <math.h>
 #include <stdlib.h>

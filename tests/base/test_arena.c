@@ -3,7 +3,7 @@
 #include <stdint.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static struct arena arena;
 

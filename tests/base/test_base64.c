@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static void decodes(const char *text, const char *last_digits, const char *expected) {
     char bytes[32];

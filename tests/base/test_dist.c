@@ -8,7 +8,7 @@
 #include <gsl/gsl_sf_gamma.h>
 #include <math.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { SAMPLES = 200000 };
 

@@ -6,7 +6,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { SAMPLES = 100000, SIDE = 16 };
 

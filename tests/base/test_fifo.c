@@ -1,7 +1,7 @@
 /* The queue keeps its order when it wraps around and grows, wherever its head is. */
 #include "sim/base/queue/fifo.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <stdlib.h>
 

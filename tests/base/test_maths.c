@@ -11,7 +11,7 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { SAMPLES = 300000 };
 

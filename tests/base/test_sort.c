@@ -3,7 +3,7 @@
 #include "sim/base/draw.h"
 #include "sim/base/sort.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 #include "sim/base/visible.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static void shows(const char *text, const char *expected) {
     struct text out = {0};

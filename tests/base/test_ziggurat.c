@@ -2,7 +2,7 @@
  * moments. */
 #include "sim/base/ziggurat.h"
 #include "tests/base/fit.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <gsl/gsl_cdf.h>
 #include <math.h>

@@ -1,7 +1,7 @@
 /* Nodes that call another system, here a scripted one: the test decides how each server replies, and every request is
  * recorded. A message takes 1 ms in each direction. */
 #include "sim/caller/node_calls.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <stdlib.h>
 

@@ -11,7 +11,7 @@
 
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 START_TEST(every_row_is_whole) {
     for (const struct check *check = checks; check->name != NULL; check++) {

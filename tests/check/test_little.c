@@ -2,7 +2,7 @@
 #include "sim/check/little.h"
 #include "tests/check/ended.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static struct queue_balance balances[ENDED_MOST_NODES];
 

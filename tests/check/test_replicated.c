@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #define S SIM_SECOND
 #define SETTLES (5 * S)

@@ -14,7 +14,7 @@
 #include "tests/check/random_ends.h"
 #include "tests/check/stored.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static void judge_row(const struct check *check, uint32_t system, struct check_memory *memory) {
     static const struct limit_config limit = {.most = 2, .per = 5 * SIM_SECOND};

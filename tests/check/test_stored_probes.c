@@ -4,7 +4,7 @@
 #include "sim/check/invariant/invariant_state.h"
 #include "tests/check/stored.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { FIRST = 2, NODES = 3, MOST_ENTRIES = 64, LOCKS = 3 };
 

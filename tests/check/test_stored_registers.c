@@ -13,7 +13,7 @@
 #include "tests/check/random_registers.h"
 #include "tests/check/stored.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { ENOUGH_BYTES = 1 << 24 };
 

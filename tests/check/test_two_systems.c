@@ -15,7 +15,7 @@
 
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { MAIL, SHOP, MAIL_1 = 0, MAIL_2, MAIL_3, SHOP_1, SHOP_2, SHOP_3 };
 

@@ -8,7 +8,7 @@
 #include <sys/mman.h>
 #include <sys/resource.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { EVENT_WORK = 1, EVENT_BELL, BELLS = 16, BLOCKS = 64 };
 

@@ -1,7 +1,7 @@
 /* A changed tree goes back into its text: comments and layout stay, and new values look like their neighbours. */
 #include "sim/format/json_rewrite.h"
 #include "sim/scenario/setting.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <stdlib.h>
 #include <string.h>

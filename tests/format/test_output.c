@@ -11,7 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { LARGE = 100000 };
 

@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { TASKS = 40 };
 

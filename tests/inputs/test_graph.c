@@ -4,7 +4,7 @@
 
 #include "sim/inputs/celebrities.h"
 #include "sim/inputs/generator.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <math.h>
 #include <string.h>

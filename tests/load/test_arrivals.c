@@ -7,7 +7,7 @@
 
 #include "tests/load/prepared.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { MOST = 200000 };
 

@@ -2,7 +2,7 @@
 #include "tests/base/fit.h"
 #include "tests/load/rig.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 

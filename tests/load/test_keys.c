@@ -5,7 +5,7 @@
 
 #include <math.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { DRAWS = 100000, MOST_KEYS = 1000 };
 

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 START_TEST(every_kind_has_a_row) {
     for (uint32_t kind = 0; kind < OPERATION_COUNT; kind++) {

@@ -2,7 +2,7 @@
 #include "sim/machine/internal.h"
 #include "tests/machine/lab.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static struct lab lab;
 

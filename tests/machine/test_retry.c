@@ -1,6 +1,6 @@
 /* A node retries failed items in the order of their failures, a few at a time, and less often while everything
  * fails. */
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include "tests/machine/lab.h"
 

@@ -1,6 +1,6 @@
 /* Tables of a model: entries are found by key and keep their order, even after many removals. Also the tables of
  * client sessions, and the state of a store, which consists of both. */
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include "sim/base/draw.h"
 #include "tests/machine/lab.h"

@@ -2,7 +2,7 @@
  * the minimum, 200 ms. */
 #include "tests/machine/lab.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <math.h>
 

@@ -1,7 +1,7 @@
 #include "tests/measure/scripted.h"
 
 #include "sim/measure/additions.h"
-#include "tests/core_alone.h"
+#include "tests/support/core_alone.h"
 
 #include <assert.h>
 #include <check.h>

@@ -2,7 +2,7 @@
 #include "sim/measure/clients/budget.h"
 #include "tests/measure/made.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { HOUR = 3600, DAY = 24 * HOUR };
 

@@ -2,7 +2,7 @@
 #include "sim/measure/data/convergence.h"
 #include "sim/measure/measure.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 enum { KEYS = 3 };

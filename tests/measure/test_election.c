@@ -2,7 +2,7 @@
 #include "sim/measure/systems/election.h"
 #include "tests/measure/made.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #define T(leader, term, from, until, crashed, first, last)                                                             \
     (struct tenure) {                                                                                                  \

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { STORE_1, STORE_2, STORE_3, FRONT_1, FRONT_2, BESIDE, SHOP_1, NODES, STORE = 0, FRONT, OTHER, SHOP, SYSTEMS };
 enum { NOWHERE, EVERYWHERE, ZERO, PENDING, DOUBLE, KEYS };

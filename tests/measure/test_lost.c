@@ -2,7 +2,7 @@
 #include "sim/measure/data/lost.h"
 #include "tests/measure/made.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <string.h>
 

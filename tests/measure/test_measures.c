@@ -2,7 +2,7 @@
  * at given times. Node 1 leads until it crashes at 2.5 s; node 2 takes over at exactly 3 s. */
 #include "sim/measure/measure.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <string.h>
 

@@ -2,7 +2,7 @@
 #include "sim/base/draw.h"
 #include "sim/measure/messages/messages.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { TOPIC = 1, SENDER = 0, CONSUMER = 1 };
 

@@ -7,7 +7,7 @@
 #endif
 
 #include "sim/measure/direction.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <math.h>
 #include <stdio.h>

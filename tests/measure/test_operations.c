@@ -7,7 +7,7 @@
 #include "sim/ext/models/measure/admitted_requests.h"
 #endif
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 

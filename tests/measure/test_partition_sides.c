@@ -2,8 +2,8 @@
 #include "sim/base/draw.h"
 #include "sim/measure/partitions/side_requests.h"
 
-#include "tests/check_main.h"
 #include "tests/machine/lab.h"
+#include "tests/support/check_main.h"
 
 #include <stdio.h>
 #include <string.h>

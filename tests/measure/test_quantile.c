@@ -3,7 +3,7 @@
 #include "sim/measure/quantile.h"
 #include "tests/measure/made.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <gsl/gsl_sort.h>
 #include <gsl/gsl_statistics.h>

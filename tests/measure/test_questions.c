@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 

@@ -3,7 +3,7 @@
 #include "sim/measure/clients/budget.h"
 #include "tests/measure/made.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #define S SIM_SECOND
 enum { ROUNDS = 20, ANSWERS = 1000, FAULTS = 3, PERIOD = 720 /* PERIOD in s; alerts look back 1, 6, 72 s */ };

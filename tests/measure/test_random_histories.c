@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 enum { ROUNDS = 30, OPERATIONS = 120, ENDED = 500 /* ms */, WORKLOADS = 2 };

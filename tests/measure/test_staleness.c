@@ -3,7 +3,7 @@
 #include "sim/measure/data/staleness.h"
 #include "tests/measure/made.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 enum { UNJUDGED = -7 };

@@ -6,7 +6,7 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { MOST_EXACT = 20000 };
 

@@ -3,7 +3,7 @@
 #include "sim/measure/time/windows.h"
 #include "tests/measure/made.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <string.h>
 

@@ -3,7 +3,7 @@
 #define TESTS_MODELS_LEADER_LAB_H
 
 #include "models/leader/leader.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
 
 #define LEADER_LAB_HOP (10 * SIM_MILLISECOND)
 #define LEADER_LAB_SYNC (3 * SIM_MILLISECOND)

@@ -3,7 +3,7 @@
 #define TESTS_MODELS_MEMORY_LAB_H
 
 #include "models/memory/memory.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
 
 #define MS SIM_MILLISECOND
 

@@ -4,7 +4,7 @@
 #define TESTS_MODELS_QUEUE_LAB_H
 
 #include "models/queue/queue.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
 
 #define QUEUE_LAB_HOP (10 * SIM_MILLISECOND)
 #define QUEUE_LAB_SYNC (3 * SIM_MILLISECOND)

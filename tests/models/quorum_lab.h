@@ -3,7 +3,7 @@
 #define TESTS_MODELS_QUORUM_LAB_H
 
 #include "models/quorum/quorum.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
 
 struct quorum_params quorum_lab_params(void); /* the defaults with n 3, r 2, w 2, and without background work */
 

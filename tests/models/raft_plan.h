@@ -3,7 +3,7 @@
 #define TESTS_MODELS_RAFT_PLAN_H
 
 #include "models/raft/raft.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
 #include "tests/models/raft_random_faults.h"
 
 static const sim_time plan_latency = 10 * SIM_MILLISECOND; /* one way */

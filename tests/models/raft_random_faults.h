@@ -5,7 +5,7 @@
 #define TESTS_MODELS_RAFT_RANDOM_FAULTS_H
 
 #include "models/raft/raft.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
 
 /* Returns the defaults from the model's table of parameters. */
 struct rf_params raft_defaults(void);

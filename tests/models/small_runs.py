@@ -12,7 +12,7 @@ import tempfile
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).parent.parent))
-import tap  # noqa: E402
+from support import tap  # noqa: E402
 from parameter_designs import both, scenario_of  # noqa: E402
 
 SPACELIKE = Path(sys.argv[1]).resolve()

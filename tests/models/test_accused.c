@@ -2,7 +2,7 @@
  * scenarios. */
 #include "tests/models/whole_run.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 /* The fast queue has the same topic and group as the slow one, whose backlog grows. No message is stuck in the fast
  * queue. */

@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tests/check_main.h"
 #include "tests/models/whole_run.h"
+#include "tests/support/check_main.h"
 
 struct plan {
     const char *params, *graph, *workload, *faults, *store, *uses; /* NULL: see below */

@@ -1,6 +1,6 @@
 /* A single leader, step by step: small clusters with fixed latency, so that every time is known in advance. */
-#include "tests/check_main.h"
 #include "tests/models/leader_lab.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 static const sim_time hop = LEADER_LAB_HOP, sync_time = LEADER_LAB_SYNC;

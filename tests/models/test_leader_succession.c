@@ -1,6 +1,6 @@
 /* Changes of leader: which node serves in between, how stale replies may be, and planned switches. */
-#include "tests/check_main.h"
 #include "tests/models/leader_lab.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 static const sim_time hop = LEADER_LAB_HOP, sync_time = LEADER_LAB_SYNC;

@@ -1,7 +1,7 @@
 /* An in-memory store without copies: the placement of keys, transactions, versions, expiry, a size limit, and the
  * disk. */
-#include "tests/check_main.h"
 #include "tests/models/memory_lab.h"
+#include "tests/support/check_main.h"
 
 static struct memory_lab lab;
 

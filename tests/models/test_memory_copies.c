@@ -1,7 +1,7 @@
 /* Replicas of an in-memory store. The keys belong to node 0, and node 1 has the first copy. Nodes send heartbeats every
  * 100 ms, and are considered down after 400 ms of silence. */
-#include "tests/check_main.h"
 #include "tests/models/memory_lab.h"
+#include "tests/support/check_main.h"
 
 static struct memory_lab lab;
 static uint64_t key;

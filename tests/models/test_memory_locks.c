@@ -1,6 +1,6 @@
 /* Features of an in-memory store that locks rely on: fencing tokens, clocks that jump, and restarts that wait. */
-#include "tests/check_main.h"
 #include "tests/models/memory_lab.h"
+#include "tests/support/check_main.h"
 
 static struct memory_lab lab;
 

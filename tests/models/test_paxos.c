@@ -1,7 +1,7 @@
 /* The replicated log of Paxos: every message takes 10 ms, every sync 3 ms. */
 #include "models/paxos/paxos.h"
-#include "tests/check_main.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 static const sim_time hop = 10 * MS, sync_time = 3 * MS;

@@ -1,7 +1,7 @@
 /* Paxos for one value per key: concurrent proposers, late proposers, and readers. */
 #include "models/paxos/paxos.h"
-#include "tests/check_main.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 

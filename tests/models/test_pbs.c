@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { TRIALS = 150000 };
 

@@ -1,6 +1,6 @@
 /* Topics, step by step: every group gets every message, and a slow group may affect the others. */
-#include "tests/check_main.h"
 #include "tests/models/queue_lab.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 

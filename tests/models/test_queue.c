@@ -1,7 +1,7 @@
 /* A queue on one node, step by step: which consumer gets which message, when, and what happens to unacknowledged
  * ones. */
-#include "tests/check_main.h"
 #include "tests/models/queue_lab.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 static const sim_time hop = QUEUE_LAB_HOP, sync_time = QUEUE_LAB_SYNC;

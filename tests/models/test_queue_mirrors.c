@@ -1,7 +1,7 @@
 /* Queues with copies on three nodes: what a crash costs, and what it does not affect. */
-#include "tests/check_main.h"
 #include "tests/models/queue_lab.h"
 #include "tests/models/whole_run.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 static const sim_time hop = QUEUE_LAB_HOP, sync_time = QUEUE_LAB_SYNC;

@@ -1,7 +1,7 @@
 /* The leaderless store with a fixed latency of 1 ms: exact times, and the effect of each parameter. */
 #include "tests/models/quorum_lab.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 START_TEST(a_write_is_done_when_w_replicas_have_it_on_disk) {
     /* By w: a hop from the client, 1 ms on the coordinator's disk, and a hop back. Other replicas add a round trip. */

@@ -2,7 +2,7 @@
  * nothing is lost. */
 #include "tests/models/quorum_lab.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { NODES = 5, KEYS = 60 };
 

@@ -2,7 +2,7 @@
  * trees. */
 #include "tests/models/quorum_lab.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 /* Node 2 is down, and misses the write. */
 static struct test_cluster *with_a_stale_replica(const struct quorum_params *params) {

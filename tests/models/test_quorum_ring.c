@@ -4,7 +4,7 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 /* A node owns V of nV random points. The coefficient of variation of its share is sqrt((n - 1) / (nV + 1)). */
 static double variation_of_shares(uint32_t nodes, uint32_t vnodes) {

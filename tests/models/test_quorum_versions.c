@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 START_TEST(the_later_stamp_wins_in_whatever_order_writes_come) {
     struct quorum_params params = quorum_lab_params();

@@ -2,9 +2,9 @@
 #include "models/raft/raft.h"
 #include "sim/base/draw.h"
 #include "sim/base/hash.h"
-#include "tests/check_main.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
 #include "tests/models/raft_random_faults.h"
+#include "tests/support/check_main.h"
 
 static const sim_time latency = 10 * SIM_MILLISECOND; /* one way */
 static const sim_time sync_time = 3 * SIM_MILLISECOND;

@@ -1,7 +1,7 @@
 /* Raft's membership changes and leadership transfers as operators make them, step by step: plan_latency is fixed, so
  * that every time is known in advance. test_raft_random_faults.c tests such changes under random faults. */
-#include "tests/check_main.h"
 #include "tests/models/raft_plan.h"
+#include "tests/support/check_main.h"
 
 /* One round: a message to the followers, their sync, and their reply. */
 static const sim_time round_time = 2 * plan_latency + plan_sync;

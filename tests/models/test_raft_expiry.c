@@ -1,7 +1,7 @@
 /* What a Raft store offers in addition to reads and writes: versions, expiring keys, watches, and transactions. A hop
  * takes 10 ms and a sync 3 ms, so a write gets its reply after 43 ms, and takes effect after 33 ms. */
-#include "tests/check_main.h"
 #include "tests/models/raft_plan.h"
+#include "tests/support/check_main.h"
 
 enum { KEY = 7 };
 

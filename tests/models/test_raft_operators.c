@@ -1,6 +1,6 @@
 /* Raft in everyday operation: slow ports, disks that hang, replaced machines, and learners. */
-#include "tests/check_main.h"
 #include "tests/models/raft_plan.h"
+#include "tests/support/check_main.h"
 
 /* 1 MiB takes 8.4 ms at 1 Gbit/s. With 15 servers the seventh copy completes the majority, and the last one leaves
  * after 117 ms: several heartbeats overtake it on the way. */

@@ -1,8 +1,8 @@
 /* Raft under random faults: the correct protocol is never reported, and each broken rule is caught by the corresponding
  * invariant. */
 #include "sim/check/checks.h"
-#include "tests/check_main.h"
 #include "tests/models/raft_random_faults.h"
+#include "tests/support/check_main.h"
 
 enum { SEEDS = 300, SEEDS_A_TEST = 20 };
 

@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 struct expected {
     const char *about, *params, *refuses, *metric;

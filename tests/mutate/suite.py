@@ -17,7 +17,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).parent.parent))
-import count  # noqa: E402  (the reader of TAP that tests/run uses)
+from runner import count  # noqa: E402  (the reader of TAP that tests/run uses)
 
 running: set[int] = set()  # process sessions of the tests that run now
 

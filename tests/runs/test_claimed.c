@@ -1,7 +1,7 @@
 /* Which failures count as bugs: the models' claims, under which faults they hold, and for which systems. */
 #include "sim/run/verdict/claimed.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 /* ---- Models without behaviour, only with claims ---- */
 

@@ -8,8 +8,8 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "tests/check_main.h"
 #include "tests/machine/lab.h"
+#include "tests/support/check_main.h"
 
 enum { TICK_US = 1000 };
 

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static struct run *run_with(const char *wrong, const char *more, struct scenario **scenario) {
     char text[1000];

@@ -5,7 +5,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static struct run *begin(const char *text, sim_time until) {
     struct run *run = run_prepare(scenario_of(text, 1), &(struct run_options){0});

@@ -11,7 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static struct scenario *scenario_with(const char *format, const char *first, const char *second) {
     char text[2048];

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 /* Runs the scenario, and frees it. test_story.c has the causes and the steps of elections. */
 static void assert_story(struct scenario *scenario, const char *const *expected, uint32_t count) {

@@ -4,7 +4,7 @@
 
 #include "tests/runs/toy.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <stdio.h>
 

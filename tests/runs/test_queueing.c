@@ -8,7 +8,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { RUNS = 20, METRICS = 3 };
 

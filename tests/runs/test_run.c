@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #define RAFT                                                                                                           \
     "{'title': 'raft', 'defaults': 'textbook', 'duration': '10s', 'warmup': '2s', 'network': {'latency': '1ms'},"      \

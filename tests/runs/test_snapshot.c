@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #define SCENARIO                                                                                                       \
     "{'title': 'raft', 'defaults': 'textbook', 'duration': '3s', 'warmup': '0.5s', 'outage_after': '200ms',"           \

@@ -6,7 +6,7 @@
 
 #include <stdio.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static enum verdict verdict_of(const char *text, bool is_one_of_many) {
     struct scenario *scenario = scenario_of(text, 1);

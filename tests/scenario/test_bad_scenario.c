@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #define HEAD "{'title': 't', 'duration': '60s',\n"
 #define EXPECTED_PLACE                                                                                                 \

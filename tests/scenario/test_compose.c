@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static char folder[64];
 static struct text errors;

@@ -1,7 +1,7 @@
 /* The settings that a page offers: every control of a small scenario, and that each one can be set. */
 #include "sim/scenario/explain/controls.h"
-#include "tests/check_main.h"
 #include "tests/scenario/fake_model.h"
+#include "tests/support/check_main.h"
 
 #include <string.h>
 

@@ -6,7 +6,7 @@
 #include <unistd.h>
 #include <zlib.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static char folder[64];
 static struct text errors;

@@ -2,7 +2,7 @@
 #include "models/registry.h"
 #include "sim/format/json.h"
 #include "sim/scenario/explain/controls.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <string.h>
 

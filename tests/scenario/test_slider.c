@@ -1,6 +1,6 @@
 /* Slider positions are round numbers near the current value, within the limits, and formatted as in scenarios. */
 #include "sim/scenario/explain/slider.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static void expect_steps(const char *kind, const char *value, double low, double high, const char *expected) {
     const struct parameter limits = {.low = low, .high = high};

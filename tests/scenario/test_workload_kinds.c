@@ -4,7 +4,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static const struct field *find_field(const struct object_type *type, const char *name) {
     for (const struct field *field = type->fields; field->name != NULL; field++) {

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static struct partition_side side(uint64_t reads_served, uint64_t writes_served) {
     struct partition_side result = {.lives = true, .is_tested = true};

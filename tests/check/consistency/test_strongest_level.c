@@ -3,7 +3,7 @@
 #include "sim/check/consistency/strongest_level.h"
 
 #include "tests/check/histories.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <string.h>
 

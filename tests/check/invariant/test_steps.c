@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { FIRST_NODE = 10, NODES = 3, ALL = 7 };
 

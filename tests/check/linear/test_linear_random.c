@@ -3,7 +3,7 @@
 #include "sim/check/linear/linear.h"
 #include "tests/check/histories.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static const uint32_t REGISTER = 1 << OP_READ | 1 << OP_WRITE;
 static const uint32_t CAS_REGISTER = 1 << OP_READ | 1 << OP_WRITE | 1 << OP_CAS;

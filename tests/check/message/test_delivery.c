@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 enum { MOST_GROUPS = 4 };

@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #define S SIM_SECOND
 enum { STEPS = 32, MOST_MESSAGES = 60, CONSUMERS = 3 };

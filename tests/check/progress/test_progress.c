@@ -2,7 +2,7 @@
 #include "sim/check/progress/progress_part.h"
 
 #include "tests/check/histories.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static struct arena arena;
 static struct history history;

@@ -7,7 +7,7 @@ import tempfile
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).parents[2]))
-import program  # noqa: E402
+from support import program  # noqa: E402
 
 
 class Repository:

@@ -4,7 +4,7 @@
 #include "models/registry.h"
 #include "sim/base/hash.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "sim/scenario/results.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 /* ---- Independent events ---- */
 

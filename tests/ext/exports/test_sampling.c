@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 /* A desk that serves a request in 10 ms, and is down for one second in ten. */
 #define DESK                                                                                                           \

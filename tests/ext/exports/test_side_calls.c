@@ -4,7 +4,7 @@
 
 #include <stdlib.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 struct listing {
     const struct run *run;

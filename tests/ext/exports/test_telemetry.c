@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 /* Requests come at the given times to a desk that replies after 12 ms. It is scraped every 15 s. */
 #define DESK(times, faults)                                                                                            \

@@ -13,7 +13,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #define SETTLES (5 * SIM_SECOND)
 #define FINAL_READS_AT (90 * SIM_SECOND)

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #define HEADER "index,process,kind,key,value,expected,result,invoked_ns,completed_ns,outcome"
 

@@ -13,7 +13,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 /* ---- Results as text --------------------------------------------------------------------------------------------- */
 

@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { READ, WRITE, COUNT_UP, KINDS, VALUES = 4, SMALL = 8, LONG = 120, ENOUGH = 1 << 20 };
 

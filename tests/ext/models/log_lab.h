@@ -3,7 +3,7 @@
 #define TESTS_MODELS_LOG_LAB_H
 
 #include "models/log/log.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
 
 #define LOG_LAB_HOP (10 * SIM_MILLISECOND)
 #define LOG_LAB_SYNC (3 * SIM_MILLISECOND)

@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { USERS = 40, SHOP = 1, CLIENT = ENDED_CLIENTS + 1 };
 

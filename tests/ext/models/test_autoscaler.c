@@ -1,8 +1,8 @@
 /* The rule of Kubernetes, through a balancer. A request takes 10 ms of a server's only core, and arrivals are even, so
  * 100 requests a second keep one core busy. The autoscaler decides every second; a server starts in 200 ms. */
 #include "sim/base/text.h"
-#include "tests/check_main.h"
 #include "tests/models/whole_run.h"
+#include "tests/support/check_main.h"
 
 struct expected {
     const char *about, *params, *arrivals;

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 /* Runs a scenario with these `systems`. Clients send 100 requests a second to "front" for 10 s. */
 static struct run *run_with(const char *systems, const char *faults, struct scenario **scenario) {

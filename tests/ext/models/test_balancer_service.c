@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 struct expected {
     const char *about, *params, *faults, *more; /* params: the balancer's parameters; more: settings of the workload */

@@ -6,7 +6,7 @@
 
 #include <stdio.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 struct expected {
     const char *about, *params, *bad; /* bad: share of requests that the new version fails */

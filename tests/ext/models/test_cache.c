@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tests/check_main.h"
 #include "tests/models/whole_run.h"
+#include "tests/support/check_main.h"
 
 #define DATABASE                                                                                                       \
     "\"data\": {\"model\": \"leader\", \"cores\": 4, \"service\": {\"request\": \"10ms\"},"                            \

@@ -2,9 +2,9 @@
  * nodes 1, 2 and 3 are the chain. */
 #include "models/ext/chain/chain.h"
 
-#include "tests/check_main.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
 #include "tests/models/whole_run.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 

@@ -2,7 +2,7 @@
  * random operations and merges on four replicas. The laws must hold for any three states. */
 #include "models/ext/multileader/crdt.h"
 #include "sim/base/draw.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <string.h>
 

@@ -2,9 +2,9 @@
  * random faults. Every message takes 10 ms and every sync 3 ms, unless a test says otherwise. */
 #include "models/ext/epaxos/epaxos.h"
 #include "sim/base/draw.h"
-#include "tests/check_main.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
 #include "tests/models/whole_run.h"
+#include "tests/support/check_main.h"
 
 #include <stdio.h>
 #include <string.h>

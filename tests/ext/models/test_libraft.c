@@ -4,8 +4,8 @@
 #include "models/ext/libraft/parameters.h"
 #include "models/registry.h"
 #include "sim/engine/snapshot.h"
-#include "tests/check_main.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
+#include "tests/support/check_main.h"
 
 #include <stdio.h>
 

@@ -1,8 +1,8 @@
 /* Lifeguard on top of SWIM, step by step: a member whose messages arrive late, and its effect on healthy members. */
 #include "models/ext/gossip/swim.h"
 
-#include "tests/check_main.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 

@@ -1,6 +1,6 @@
 /* Applications that work under a lock, in whole runs of small scenarios: every message takes 1 ms, and apart from
  * that only the work takes time. */
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include "sim/base/text.h"
 

@@ -1,6 +1,6 @@
 /* Rules of the log that fix a known bug: what happens with and without each rule. */
-#include "tests/check_main.h"
 #include "tests/ext/models/log_lab.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 

@@ -1,6 +1,6 @@
 /* What a log deletes, and what it still knows after a restart. */
-#include "tests/check_main.h"
 #include "tests/ext/models/log_lab.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 

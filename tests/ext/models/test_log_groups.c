@@ -1,7 +1,7 @@
 /* Consumer groups: which consumer gets which partitions, and which messages are read twice. Every message takes 10
  * ms, every sync 3 ms. */
-#include "tests/check_main.h"
 #include "tests/ext/models/log_lab.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 

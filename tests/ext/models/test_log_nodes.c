@@ -2,7 +2,7 @@
  * each of two topics, for five seconds. */
 #include "models/log/log.h"
 #include "sim/run/run.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { TOPICS = 2, ACKNOWLEDGED = TOPICS, MESSAGES = 1000 };
 

@@ -1,6 +1,6 @@
 /* The log under random faults: brokers crash one after another while the network loses and duplicates messages. */
-#include "tests/check_main.h"
 #include "tests/ext/models/log_lab.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 

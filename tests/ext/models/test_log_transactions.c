@@ -1,6 +1,6 @@
 /* Transactions of the log. Every message takes 10 ms, every sync 3 ms. */
-#include "tests/check_main.h"
 #include "tests/ext/models/log_lab.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 static const sim_time hop = LOG_LAB_HOP, sync_time = LOG_LAB_SYNC;

@@ -1,7 +1,7 @@
 /* A leader in every region, step by step: fixed latency, so that every time is known in advance. */
 #include "models/ext/multileader/multileader.h"
-#include "tests/check_main.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 static const sim_time hop = 10 * MS; /* one way */

@@ -1,8 +1,8 @@
 /* How relays share the work of an outbox. Every message takes 1 ms, and disks take no time, so the moments at which a
  * relay does something follow from counting its messages. */
 #include "sim/base/text.h"
-#include "tests/check_main.h"
 #include "tests/models/whole_run.h"
+#include "tests/support/check_main.h"
 
 static double measure(const char *params, const char *nodes, const char *duration, const char *load,
                       const char *metric) {

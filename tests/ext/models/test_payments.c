@@ -3,9 +3,9 @@
 #include "models/ext/payments/provider.h"
 #include "sim/base/dist.h"
 #include "sim/base/text.h"
-#include "tests/check_main.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
 #include "tests/models/whole_run.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 

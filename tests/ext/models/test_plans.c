@@ -1,7 +1,7 @@
 /* DNS plans: a late enactor restores an old plan, unless it compares the plans' ages. */
 #include "tests/models/whole_run.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #define SCENARIO(guard, fault)                                                                                         \
     "{\"title\": \"plans\", \"defaults\": \"textbook\", \"duration\": \"120s\","                                       \

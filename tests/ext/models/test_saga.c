@@ -1,6 +1,6 @@
 /* Orders that involve three systems, in whole runs of small scenarios: every message takes 1 ms, and nothing else
  * takes time. */
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include "models/registry.h"
 #include "sim/base/text.h"

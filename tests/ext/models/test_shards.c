@@ -1,5 +1,5 @@
 /* Sharded data: how many keys the schemes move, compared with closed forms; and whole runs of small scenarios. */
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include "models/ext/shards/shards.h"
 #include "sim/base/text.h"

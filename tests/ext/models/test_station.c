@@ -5,7 +5,7 @@
 #include <math.h>
 #include <stdio.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 struct expected {
     const char *about, *front, *load, *metric;

@@ -1,14 +1,14 @@
 /* The storage engine, compared with a plain array, through splits, merges, checkpoints and crashes; and the cost of
  * its reads and writes. */
 #include "sim/base/text.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
 
 #include "models/ext/storage/storage.h"
 
 #include <math.h>
 
-#include "tests/check_main.h"
 #include "tests/models/whole_run.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 

@@ -2,7 +2,7 @@
  * conditions that they state in words, and their parameters have the limits that their messages name. */
 #include "models/registry.h"
 #include "sim/scenario/scenario.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <string.h>
 

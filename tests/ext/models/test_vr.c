@@ -1,8 +1,8 @@
 /* Viewstamped Replication: every message takes 10 ms. Replica 0 is the primary of view 1, replica 1 of view 2. */
 #include "models/ext/vr/vr.h"
-#include "tests/check_main.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
 #include "tests/models/whole_run.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 static const sim_time hop = 10 * MS;

@@ -4,8 +4,8 @@
 #include "models/ext/vr/vr.h"
 #include "sim/base/draw.h"
 #include "sim/base/hash.h"
-#include "tests/check_main.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
+#include "tests/support/check_main.h"
 
 #include <string.h>
 

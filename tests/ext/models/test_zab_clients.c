@@ -1,8 +1,8 @@
 /* What ZooKeeper offers to clients on top of Zab: reads anywhere, sessions, ephemeral and sequential keys, watches.
  * Every message takes 10 ms, every sync 3 ms; server 2 leads. */
 #include "models/ext/zab/zab.h"
-#include "tests/check_main.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 static const sim_time hop = 10 * MS, sync_time = 3 * MS;

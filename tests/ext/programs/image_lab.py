@@ -16,8 +16,7 @@ import tempfile
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).parent.parent.parent))
-import program  # noqa: E402
-import tap  # noqa: E402
+from support import program, tap  # noqa: E402
 
 BASE = Path(tempfile.mkdtemp())
 atexit.register(shutil.rmtree, BASE)

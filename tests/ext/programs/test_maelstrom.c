@@ -1,7 +1,7 @@
 /* Storage services and CRDTs: what each of them guarantees, what it does not, and how a broken one is found. */
 #include "tests/models/whole_run.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #define FAULTS                                                                                                         \
     "\"faults\": [{\"at\": \"3s\", \"for\": \"2s\", \"partition\": {\"isolate\": \"store/2\"}},"                       \

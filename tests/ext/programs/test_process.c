@@ -3,7 +3,7 @@
 #include "sim/base/text.h"
 #include "sim/ext/programs/process/process.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <ftw.h>
 #include <stdio.h>

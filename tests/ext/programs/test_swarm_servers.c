@@ -1,5 +1,5 @@
 /* The faults that hunts draw for real servers. Nothing is run. */
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include "models/ext/program/model.h"
 #include "sim/ext/programs/process/commands/commands.h"

@@ -3,7 +3,7 @@
 
 #include <math.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static double value_of(const char *name, const double *arguments) {
     const struct theory *theory = theory_find(name);

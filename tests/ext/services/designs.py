@@ -7,7 +7,7 @@ import tempfile
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).parent.parent.parent))
-import tap  # noqa: E402
+from support import tap  # noqa: E402
 
 PROGRAM = Path(sys.argv[1]).resolve()
 STORES = {"db": {"model": "leader"}, "other": {"model": "leader"}, "cache": {"model": "memory"}, "jobs": {"model": "queue"},

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "sim/ext/teaching/scenario/challenge.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #define PLAIN(text)                                                                                                    \
     "{'title': 't', 'defaults': 'textbook', 'duration': '60s', 'systems': {'store': {'model': 'fake', 'nodes': 5}},\n" \

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static const char *const names[] = {"url-shortener", "chat",          "checkout",          "ticket-booking",
                                     "job-scheduler", "notifications", "metrics-ingestion", "video-transcoding",

@@ -1,7 +1,7 @@
 /* The picture of a change's effects: it shows the seconds in which the change mattered, and nothing if it did not. */
 #include "models/registry.h"
 #include "sim/run/run.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 #include "viz/charts/charts.h"
 
 #include <stdlib.h>

@@ -2,7 +2,7 @@
 #include "models/registry.h"
 #include "sim/format/json.h"
 #include "sim/scenario/source.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 #include "viz/ext/workbench/board.h"
 #include "viz/ext/workbench/question.h"
 #include "viz/run/replay/pace.h"

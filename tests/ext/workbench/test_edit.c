@@ -2,9 +2,9 @@
 #include "models/ext/libraft/model.h"
 #include "models/registry.h"
 #include "sim/base/memory.h"
-#include "tests/check_main.h"
 #include "tests/ext/workbench/drawing.h"
 #include "tests/models/whole_run.h"
+#include "tests/support/check_main.h"
 
 #include <glob.h>
 #include <stdlib.h>

@@ -3,8 +3,8 @@
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 
-#include "tests/check_main.h"
 #include "tests/ext/workbench/drawing.h"
+#include "tests/support/check_main.h"
 
 #include <stdlib.h>
 #include <string.h>

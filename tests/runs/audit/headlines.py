@@ -5,7 +5,7 @@ import re
 import tempfile
 from pathlib import Path
 
-import program
+from support import program
 from ordinary import REGIONS, typed_names
 from stored import COUNT, SHARE, TIME, Run, quantile, ratio, shown_range, shows, stale
 

@@ -2,8 +2,8 @@
 #include "sim/check/checks.h"
 #include "sim/run/words/check_words.h"
 #include "sim/run/words/metric_words.h"
-#include "tests/check_main.h"
-#include "tests/core_alone.h"
+#include "tests/support/check_main.h"
+#include "tests/support/core_alone.h"
 
 #include <stdlib.h>
 #include <string.h>

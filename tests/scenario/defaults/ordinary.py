@@ -8,7 +8,7 @@ import random
 import tempfile
 from pathlib import Path
 
-import program
+from support import program
 
 CITIES = {"us-east-1": "Virginia", "us-west-2": "Oregon", "eu-west-1": "Ireland", "eu-central-1": "Frankfurt",
           "ap-northeast-1": "Tokyo", "ap-southeast-1": "Singapore", "us-east-2": "Ohio"}

@@ -3,7 +3,7 @@
 #include "sim/base/memory.h"
 #include "sim/search/cure/cure_runs.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <stdlib.h>
 #include <string.h>

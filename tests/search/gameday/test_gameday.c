@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 /* Two crashes lead to two leaders. The third fault has no effect, because no client sends requests. */
 #define THREE                                                                                                          \

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 /* Hunts with short runs of a group that fails for a known reason. `written` gets the scenario of the first finding or,
  * if there is none, the goals in words; it may be NULL. */

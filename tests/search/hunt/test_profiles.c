@@ -1,5 +1,5 @@
 /* Profiles: which seeds get which, what the ones that stress a store draw, and what a hunted scenario keeps. */
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include "models/raft/raft.h"
 #include "sim/search/hunt/swarm.h"

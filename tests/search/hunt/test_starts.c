@@ -1,5 +1,5 @@
 /* Seeds that start from the shipped scenarios. */
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include "models/raft/raft.h"
 #include "models/registry.h"

@@ -1,6 +1,6 @@
 /* Random scenarios: each seed gives a valid one within the model's claims, and its faults end before the quiet
  * period in which progress is required. */
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 #ifndef CORE_ALONE
 #include "models/ext/cache/cache.h"
 #include "models/ext/gossip/swim.h"

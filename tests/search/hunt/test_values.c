@@ -1,7 +1,7 @@
 /* A hunt tries each choice of each parameter, and both ends of each range. The test reads the values from the drawn
  * scenarios of every model. Each exception needs a reason, and tests/data/drawn/values.txt lists them all. */
 #include "sim/base/extensions.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include "models/registry.h"
 #include "sim/search/hunt/swarm.h"

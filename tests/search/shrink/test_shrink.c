@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "sim/scenario/results.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 /* ---- A model with two leaders. If `broken` is 3, they appear once a restarted node gets a request; if it is 4, once a
  * request has been in flight for 15 ms ---- */

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 /* ---- A model that reports one decision of each kind ---- */
 

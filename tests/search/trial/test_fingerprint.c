@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static struct run_check broken(const char *name, uint32_t system, sim_time at, const char *detail) {
     struct run_check check = {

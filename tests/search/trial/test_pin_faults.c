@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 /* Two systems, with three nodes and two. Two workloads send requests at given times. */
 #define SYSTEMS                                                                                                        \

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 /* Clients read every 100 ms, and a reply takes 2 ms. */
 #define GROUP(on, expected)                                                                                            \

@@ -3,7 +3,7 @@
 #include "sim/study/baseline/baseline_judge.h"
 
 #include "sim/statistics/statistics.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <math.h>
 

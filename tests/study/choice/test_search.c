@@ -2,7 +2,7 @@
  * four regions is run, for ten random sets of goals; otherwise a sample of them, for two. TEST_GOALS picks other sets.
  */
 #include "sim/study/choice/search.h"
-#include "tests/core_alone.h"
+#include "tests/support/core_alone.h"
 
 #include "models/registry.h"
 #include "sim/base/draw.h"
@@ -337,4 +337,4 @@ static Suite *make_suite(void) {
     return suite;
 }
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"

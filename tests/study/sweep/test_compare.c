@@ -3,7 +3,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static struct store *store;
 static struct text error;

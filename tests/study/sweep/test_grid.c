@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static struct grid grid;
 static struct text error, text;

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 /* ---- The model: replies to every request; about one seed in seven kills the process at its start. ---- */
 

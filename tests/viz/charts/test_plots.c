@@ -14,7 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static const char three_regions[] = "\"us-east-1\": 5, \"eu-west-1\": 3, \"ap-northeast-1\": 2";
 static const char cut[] = "{\"at\": \"5s\", \"for\": \"5s\", \"partition\": {\"isolate\": \"ap-northeast-1\"}}";

@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 static const char *const designs[] = {
     "\"push\": {\"model\": \"feed\", \"params\": {\"fanout\": \"push\"}}",

@@ -217,4 +217,4 @@ static Suite *make_suite(void) {
     return suite;
 }
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"

@@ -1,6 +1,6 @@
 /* The panel that builds a system, and the files of the window. */
 #include "sim/format/output.h"
-#include "tests/core_alone.h"
+#include "tests/support/core_alone.h"
 #include "tests/viz/window/user.h"
 
 #include <check.h>
@@ -336,4 +336,4 @@ static Suite *make_suite(void) {
     return suite;
 }
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"

@@ -14,7 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #define THREE_REGIONS "\"us-east-1\": 2, \"eu-central-1\": 2, \"ap-northeast-1\": 2"
 #define RAFT_AND_QUORUMS                                                                                               \

@@ -2,7 +2,7 @@
 #include "models/registry.h"
 #include "sim/format/json.h"
 #include "sim/run/words/answer.h"
-#include "tests/core_alone.h"
+#include "tests/support/core_alone.h"
 #include "tests/viz/made_facts.h"
 #include "viz/charts/charts.h"
 #include "viz/charts/timeline/ribbon.h"
@@ -391,4 +391,4 @@ static Suite *make_suite(void) {
     return suite;
 }
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"

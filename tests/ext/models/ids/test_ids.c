@@ -2,12 +2,12 @@
  * effects of restarts, pauses and clocks that go back, with and without the rules that prevent harm. */
 #include "models/ext/ids/ids.h"
 #include "sim/base/text.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
 
 #include <stdio.h>
 
-#include "tests/check_main.h"
 #include "tests/models/whole_run.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 

@@ -4,13 +4,13 @@
 #include "sim/base/draw.h"
 #include "sim/base/maths.h"
 #include "sim/base/text.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
 
 #include <math.h>
 #include <stdio.h>
 
-#include "tests/check_main.h"
 #include "tests/models/whole_run.h"
+#include "tests/support/check_main.h"
 
 #define MS SIM_MILLISECOND
 

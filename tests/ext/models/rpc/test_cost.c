@@ -1,6 +1,6 @@
 /* The cost of records: the table matches our bytes, and values between its rows are interpolated. */
 #include "models/ext/rpc/cost.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 START_TEST(the_table_has_the_sizes_of_the_samples) {
     void *memory = malloc(SAMPLE_ROOM);

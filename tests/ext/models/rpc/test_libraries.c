@@ -1,8 +1,8 @@
 /* Our bytes are the same as those of the formats' own C libraries. Each library has its own test program; LIBRARY names
  * the library. */
-#include "tests/check_main.h"
 #include "tests/ext/models/rpc/libraries/library.h"
 #include "tests/ext/models/rpc/made.h"
+#include "tests/support/check_main.h"
 
 #include <inttypes.h>
 

@@ -1,7 +1,7 @@
 /* Written records can be read again, and invalid bytes do no harm. */
-#include "tests/check_main.h"
 #include "tests/ext/models/rpc/made.h"
 #include "tests/ext/models/rpc/readers/read.h"
+#include "tests/support/check_main.h"
 
 #include <math.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* Records in each format, compared with published bytes. */
 #include "models/ext/rpc/record.h"
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <string.h>
 

@@ -2,8 +2,8 @@
  * and checks that each API style shows the same rows, and what happens to duplicate calls. A segment takes 50 ms
  * unless a test says otherwise. */
 #include "sim/base/text.h"
-#include "tests/check_main.h"
 #include "tests/models/whole_run.h"
+#include "tests/support/check_main.h"
 
 #include <math.h>
 

@@ -2,8 +2,8 @@
  * results from a stored table, which SPACELIKE_REWRITE=1 writes again. */
 #include "sim/format/file.h"
 #include "sim/format/output.h"
-#include "tests/check_main.h"
 #include "tests/ext/models/rpc/readers/read.h"
+#include "tests/support/check_main.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

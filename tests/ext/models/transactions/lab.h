@@ -8,7 +8,7 @@
 #define TESTS_MODELS_TRANSACTIONS_LAB_H
 
 #include "models/ext/transactions/transactions.h"
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
 
 #define MS SIM_MILLISECOND
 

@@ -1,7 +1,7 @@
 /* Databases with a broken rule are caught in whole runs under load, and correct ones are not reported. */
 #include "sim/base/text.h"
-#include "tests/check_main.h"
 #include "tests/models/whole_run.h"
+#include "tests/support/check_main.h"
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* The anomalies of Hermitage (Kleppmann, github.com/ept/hermitage), each with a schedule that shows it if the
  * isolation level allows it: the same table as there. */
-#include "tests/check_main.h"
 #include "tests/ext/models/transactions/lab.h"
+#include "tests/support/check_main.h"
 
 #include <string.h>
 

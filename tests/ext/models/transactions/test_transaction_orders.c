@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 enum { TXNS = 10, FEW = 6, KEYS = 3, ROUNDS = 1500 };
 /* Numbers of states: which transactions are done, or also open, and the last writer of each key. */

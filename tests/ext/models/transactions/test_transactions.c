@@ -1,6 +1,6 @@
 /* Which transactions wait, which ones are aborted, and what a crash leaves behind. */
-#include "tests/check_main.h"
 #include "tests/ext/models/transactions/lab.h"
+#include "tests/support/check_main.h"
 
 static struct tx_lab lab;
 

@@ -2,7 +2,7 @@
  * call has undefined behaviour. */
 #include "models/ext/transactions/transactions.h"
 
-#include "tests/check_main.h"
+#include "tests/support/check_main.h"
 
 #include <string.h>
 

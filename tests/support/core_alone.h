@@ -6,7 +6,7 @@
 
 #include <check.h>
 
-/* In a build of the core, this ends the case, and tests/check_main.h reports it as skipped. */
+/* In a build of the core, this ends the case, and tests/support/check_main.h reports it as skipped. */
 static inline void skip_in_core(void) {
     ck_assert_msg(has_extensions, "the core has no extensions");
 }

@@ -1,4 +1,4 @@
-#include "tests/cluster.h"
+#include "tests/models/cluster.h"
 
 #include "sim/check/checks.h"
 

@@ -11,7 +11,7 @@ import sys
 from pathlib import Path
 
 NO_MATCH = 3
-SLOW = Path(__file__).with_name("data") / "slow-with-sanitizers.txt"
+SLOW = Path(__file__).parents[1] / "data" / "slow-with-sanitizers.txt"
 FIRST = SLOW.with_name("first-tests.txt")
 OPTIONAL = re.compile(r"libraft|libarchive|SDL2|lacks_window|lacks the library")
 

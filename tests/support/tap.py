@@ -81,7 +81,7 @@ def end_in_core(name):
 
 def case_of_all_sources(name, problems):
     """A case about the repository that cannot hold if the folders named ext have been deleted."""
-    if problems and not (Path(__file__).resolve().parents[1] / "sim/ext").exists():
+    if problems and not (Path(__file__).resolve().parents[2] / "sim/ext").exists():
         skip(name, "the folders named ext are missing")
     else:
         case(name, problems)
@@ -136,7 +136,7 @@ def rounds_and_seed(usual):
 
 def lacks_libraft(program):
     """Whether the program was built without the optional library libraft."""
-    scenario = Path(__file__).resolve().parent / "data/libraft/late-answer.json"
+    scenario = Path(__file__).resolve().parents[1] / "data/libraft/late-answer.json"
     return "lacks the library" in subprocess.run([program, "validate", scenario], capture_output=True, text=True, check=False).stderr
 
 
