@@ -3,6 +3,10 @@
 # shellcheck shell=sh
 # shellcheck disable=SC2154 # root comes from the caller
 
+# Meson uses ccache if it is installed. With these settings, a clone in another folder finds the same entries.
+CCACHE_BASEDIR=$(cd "$root" && pwd -P)
+export CCACHE_BASEDIR CCACHE_NOHASHDIR=1
+
 say() {
     printf 'spacelike: %s\n' "$*" >&2
 }
