@@ -1,3 +1,31 @@
+# Each test is in the suite of one size:
+#   first   tests/run; they tell a newcomer that the build is right
+#   quick   tests/run with --only, --core or --rewrite
+#   slow    .ci/run; tests/run --full repeats it in its other builds, like the smaller sizes
+#   strict  .ci/run, in the release build only
+#   lint    .ci/run, after the other tests
+#   full    tests/run --full
+# It may be in these suites too:
+#   sanitizers  a test in C that .ci/run also runs with sanitizers, where it needs at most about 5 s of CPU time
+#   libraries   it behaves differently without an optional library: libraft, SDL2 or libarchive
+#   source      it needs nothing built, so it is the same in every build
+#   shipped     it simulates the shipped scenarios, which only a build with sanitizers repeats
+# A setup chooses the suites of one stage of tests/run. tests/run also limits the time of each test.
+larger = ['strict', 'lint', 'full']
+foreach name, others : {
+  'first': ['quick', 'slow'] + larger,
+  'quick': ['slow'] + larger,
+  'strict': ['lint', 'full'],
+  'lint': ['first', 'quick', 'slow', 'strict', 'full'],
+  'full': ['lint'],
+  'repeated': ['source', 'shipped'] + larger,
+}
+  add_test_setup(name, exclude_suites: others, is_default: name == 'quick', timeout_multiplier: 0)
+endforeach
+# Leaks are not checked, because the memory of a run is freed with its address range.
+add_test_setup('sanitizers', exclude_suites: ['source'] + larger, timeout_multiplier: 0,
+  env: {'ASAN_OPTIONS': 'detect_leaks=0', 'UBSAN_OPTIONS': 'halt_on_error=1:abort_on_error=1'})
+
 check_dep = dependency('check')
 if not has_extensions # see core_alone.h; the cases that are left out leave their helpers unused
   check_dep = declare_dependency(dependencies: check_dep, compile_args: ['-DCORE_ALONE', '-Wno-unused', '-Wno-unused-parameter'])
@@ -84,215 +112,203 @@ queue_lab = declare_dependency(link_with: queue_lab_lib, dependencies: stepped)
 wars_lib = static_library('wars', 'models/wars.c', include_directories: root_includes, dependencies: gsl)
 wars = declare_dependency(link_with: wars_lib, dependencies: gsl)
 
-# These take too long for tests/run. .ci/run has them, and tests/run --full has them in its other builds too.
-slow = ['command/start/new_model', 'ext/histories/recorded_objects',
-  'check/three_runs', 'command/base/pairs', 'command/base/plugin', 'command/base/unfinished',
-  'ext/bench/figures', 'ext/services/hunts', 'command/interrupted', 'ext/exports/operators', 'ext/exports/traces',
-  'command/run/verdicts', 'command/sweep/choosing', 'ext/rare/rare', 'command/sweep/searching', 'command/sweep/requirements', 'command/sweep/ledger', 'command/test/green', 'models/at_rest',
-  'models/deployed_designs', 'models/machine_settings', 'models/parameters', 'models/products', 'models/product_verdicts', 'models/products_over_regions', 'ext/services/schedules',
-  'models/first_scenarios',
-  'models/test_pbs', 'runs/test_futures', 'runs/test_lean', 'ext/workbench/test_edit', 'ext/workbench/test_walk', 'scenario/schema',
-  'search/hunt/test_swarm', 'ext/reproductions/test_theory', 'viz/pictures/test_pictures', 'viz/window/test_race', 'viz/window/test_player',
-  'viz/window/test_staging']
-
-# One executable per file; it prints TAP (tests/support/check_main.h). A suite names the smallest size that runs a test: 'quick'
-# for tests/run, 'strict' for .ci/run, 'full' for tests/run --full.
+# Tests in C: the suites of each, and what it links. Each file is a program that prints TAP (tests/support/check_main.h).
 units = {
-  'base/test_arena': [base],
-  'base/test_base64': [base],
-  'base/test_draw': [base, fit],
-  'base/test_fifo': [base],
-  'base/test_maths': [base],
-  'base/test_dist': [base, fit],
-  'base/test_sort': [base],
-  'base/test_units': [base],
-  'base/test_ziggurat': [base, fit],
-  'base/test_text': [base],
-  'base/test_visible': [base],
-  'inputs/test_graph': [inputs],
-  'engine/test_queue': [engine],
-  'engine/test_world': [engine],
-  'engine/test_snapshot': [engine],
-  'machine/test_node': [lab],
-  'machine/test_operations': [machine],
-  'machine/test_net': [lab],
-  'machine/test_parts': [lab],
-  'machine/test_digest': [lab],
-  'machine/test_disk': [lab],
-  'machine/test_durable_log': [lab],
-  'machine/test_process': [lab],
-  'machine/test_retry': [lab],
-  'machine/test_table': [lab],
-  'machine/test_faults': [lab],
-  'machine/test_fault_kinds': [machine],
-  'machine/test_fault_times': [lab],
-  'machine/test_tcp': [lab],
-  'caller/test_node_calls': [caller],
-  'load/test_load': [lab, load],
-  'load/test_keys': [load, fit],
-  'load/test_arrivals': [load, fit],
-  'load/test_clients': [rig, fit],
-  'load/test_ycsb': [simulator, models],
-  'check/test_checks': [histories, lab],
-  'check/consistency/test_consistency': [histories],
-  'check/message/test_delivery': [ended],
-  'check/test_replicated': [ended],
-  'check/invariant/test_invariant': [checks],
-  'check/linear/test_linear': [histories],
-  'check/linear/test_linear_random': [histories],
-  'check/progress/test_progress': [histories],
-  'check/consistency/test_session': [histories],
-  'check/test_stored_ends': [stored],
-  'check/test_stored_probes': [stored],
-  'check/test_stored_registers': [stored],
-  'check/message/test_stuck_messages': [ended],
-  'check/data/test_timelines': [ended],
-  'check/test_two_systems': [ended],
-  'check/invariant/test_steps': [checks],
-  'check/consistency/test_strongest_level': [histories],
-  'check/consistency/test_pacelc': [checks],
-  'measure/test_windows': [made],
-  'measure/test_budget': [made],
-  'measure/test_quantile': [made],
-  'measure/test_tally': [measure],
-  'measure/test_operations': [made],
-  'measure/test_random_histories': [made],
-  'measure/test_probes': [measure],
-  'measure/test_final': [measure],
-  'measure/test_random_budget': [made],
-  'measure/test_random_remains': [made],
-  'measure/test_staleness': [made],
-  'measure/test_lost': [made],
-  'measure/test_election': [made],
-  'measure/test_measures': [measure],
-  'measure/test_every_metric': [made],
-  'measure/test_questions': [made],
-  'models/test_quorum': [quorum_lab],
-  'models/test_quorum_large': [quorum_lab],
-  'models/test_quorum_members': [quorum_lab],
-  'models/test_quorum_regions': [simulator, models],
-  'models/test_quorum_repair': [quorum_lab],
-  'models/test_quorum_ring': [quorum_lab],
-  'models/test_quorum_versions': [quorum_lab],
-  'models/test_pbs': [wars, simulator, models],
-  'measure/test_partition_sides': [lab, measure],
-  'measure/test_convergence': [measure],
-  'models/test_ballot': [lab, models],
-  'models/test_leader': [leader_lab],
-  'models/test_leader_shipping': [leader_lab],
-  'models/test_leader_succession': [leader_lab],
-  'models/test_memory': [memory_lab],
-  'models/test_memory_copies': [memory_lab],
-  'models/test_memory_locks': [memory_lab],
-  'models/test_accused': [whole_run],
-  'models/test_feed': [whole_run],
-  'models/test_paxos': [stepped],
-  'models/test_paxos_single': [stepped],
-  'models/test_queue': [queue_lab],
-  'models/test_queue_mirrors': [queue_lab, whole_run],
-  'models/test_pubsub': [queue_lab],
-  'models/test_raft': [stepped],
-  'models/test_raft_expiry': [stepped],
-  'models/test_raft_operators': [stepped],
-  'models/test_raft_random_faults': [stepped],
-  'models/test_raft_changes': [stepped],
-  'runs/test_crash': [lab, simulator],
-  'runs/test_run': [toy],
-  'runs/test_model_story': [toy],
-  'runs/test_probes': [toy],
-  'runs/test_snapshot': [toy],
-  'runs/test_judge': [toy],
-  'runs/test_lean': [toy],
-  'runs/test_states': [toy],
-  'runs/test_feed': [toy],
-  'runs/test_futures': [toy],
-  'runs/test_given': [toy],
-  'runs/test_messages': [toy],
-  'runs/test_evidence': [toy],
-  'runs/test_queueing': [toy],
-  'runs/test_retry_storm': [toy],
-  'format/test_output': [simulator],
-  'trace/test_critical_paths': [toy],
-  'host/test_workers': [simulator],
-  'statistics/test_statistics': [statistics],
-  'study/sweep/test_grid': [simulator],
-  'study/sweep/test_sweep': [simulator],
-  'study/baseline/test_baseline_judge': [simulator],
-  'study/sweep/test_compare': [simulator],
-  'runs/test_pacelc': [toy],
-  'models/test_without': [whole_run],
-  'search/hunt/test_swarm': [drawn],
-  'search/hunt/test_values': [simulator, models],
-  'search/hunt/test_starts': [simulator, models],
-  'search/hunt/test_profiles': [simulator, models],
-  'search/hunt/test_goals': [toy],
-  'search/cure/test_cure_runs': [simulator, models],
-  'search/shrink/test_shrink': [simulator],
-  'search/shrink/test_shrink_steps': [brittle],
-  'search/trial/test_pin_faults': [brittle],
-  'search/gameday/test_gameday': [brittle],
-  'search/why/test_turning_point': [brittle],
-  'search/hunt/test_hunt': [brittle],
-  'runs/test_claimed': [simulator],
-  'account/test_table': [simulator, accounts],
-  'search/trial/test_decisions': [simulator],
-  'search/trial/test_fingerprint': [simulator],
-  'search/trial/test_trial': [brittle],
-  'measure/test_messages': [measure],
-  'measure/test_metric': [viz],
-  'format/test_json': [scenarios],
-  'format/test_json_rewrite': [scenarios],
-  'format/test_json_write': [formats],
-  'scenario/test_scenario': [fake_model],
-  'scenario/test_workload_kinds': [scenarios],
-  'scenario/test_compose': [fake_model],
-  'scenario/test_controls': [fake_model],
-  'scenario/test_like_controls': [whole_run],
-  'scenario/test_slider': [scenarios],
-  'scenario/test_data_files': [fake_model],
-  'scenario/test_bad_scenario': [fake_model],
-  'runs/words/test_words': [simulator, models],
-  'viz/canvas/test_axis': [viz],
-  'viz/canvas/test_canvas': [made_facts],
-  'viz/run/test_message_causes': [viz, models],
-  'viz/run/test_playback': [viz, models],
-  'viz/run/test_script_slice': [viz, models],
-  'viz/run/test_stage': [viz, models],
-  'viz/charts/test_architecture': [made_facts, models],
-  'viz/charts/test_honest': [made_facts],
-  'viz/charts/test_plots': [made_facts, models],
-  'viz/charts/test_walls': [viz],
-  'viz/many/test_many': [made_facts],
-  'viz/pictures/test_pictures': [made_facts],
-  'viz/window/test_panel': [window_user],
-  'viz/window/test_race': [window_user],
-  'viz/window/test_player': [made_facts, models],
-  'viz/window/test_staging': [made_facts, models],
-  'viz/window/test_story': [made_facts, models],
-  'viz/window/test_violations': [made_facts, models],
-  'viz/window/test_words': [made_facts, models],
+  'base/test_arena': ['quick sanitizers', [base]],
+  'base/test_base64': ['quick sanitizers', [base]],
+  'base/test_draw': ['quick', [base, fit]],
+  'base/test_fifo': ['quick sanitizers', [base]],
+  'base/test_maths': ['quick sanitizers', [base]],
+  'base/test_dist': ['quick', [base, fit]],
+  'base/test_sort': ['quick sanitizers', [base]],
+  'base/test_units': ['quick sanitizers', [base]],
+  'base/test_ziggurat': ['quick', [base, fit]],
+  'base/test_text': ['quick sanitizers', [base]],
+  'base/test_visible': ['quick sanitizers', [base]],
+  'inputs/test_graph': ['quick sanitizers', [inputs]],
+  'engine/test_queue': ['first', [engine]],
+  'engine/test_world': ['first', [engine]],
+  'engine/test_snapshot': ['first sanitizers', [engine]],
+  'machine/test_node': ['first sanitizers', [lab]],
+  'machine/test_operations': ['first sanitizers', [machine]],
+  'machine/test_net': ['first sanitizers', [lab]],
+  'machine/test_parts': ['first', [lab]],
+  'machine/test_digest': ['first sanitizers', [lab]],
+  'machine/test_disk': ['first sanitizers', [lab]],
+  'machine/test_durable_log': ['first sanitizers', [lab]],
+  'machine/test_process': ['first sanitizers', [lab]],
+  'machine/test_retry': ['first sanitizers', [lab]],
+  'machine/test_table': ['first sanitizers', [lab]],
+  'machine/test_faults': ['first sanitizers', [lab]],
+  'machine/test_fault_kinds': ['first sanitizers', [machine]],
+  'machine/test_fault_times': ['first sanitizers', [lab]],
+  'machine/test_tcp': ['first sanitizers', [lab]],
+  'caller/test_node_calls': ['quick sanitizers', [caller]],
+  'load/test_load': ['quick', [lab, load]],
+  'load/test_keys': ['quick sanitizers', [load, fit]],
+  'load/test_arrivals': ['quick sanitizers', [load, fit]],
+  'load/test_clients': ['quick', [rig, fit]],
+  'load/test_ycsb': ['quick sanitizers', [simulator, models]],
+  'check/test_checks': ['first sanitizers', [histories, lab]],
+  'check/consistency/test_consistency': ['first', [histories]],
+  'check/message/test_delivery': ['first sanitizers', [ended]],
+  'check/test_replicated': ['first sanitizers', [ended]],
+  'check/invariant/test_invariant': ['first sanitizers', [checks]],
+  'check/linear/test_linear': ['first sanitizers', [histories]],
+  'check/linear/test_linear_random': ['first sanitizers', [histories]],
+  'check/progress/test_progress': ['first sanitizers', [histories]],
+  'check/consistency/test_session': ['first sanitizers', [histories]],
+  'check/test_stored_ends': ['first sanitizers', [stored]],
+  'check/test_stored_probes': ['first sanitizers', [stored]],
+  'check/test_stored_registers': ['first', [stored]],
+  'check/message/test_stuck_messages': ['first sanitizers', [ended]],
+  'check/data/test_timelines': ['first sanitizers', [ended]],
+  'check/test_two_systems': ['first sanitizers', [ended]],
+  'check/invariant/test_steps': ['first sanitizers', [checks]],
+  'check/consistency/test_strongest_level': ['first sanitizers', [histories]],
+  'check/consistency/test_pacelc': ['first sanitizers', [checks]],
+  'measure/test_windows': ['quick sanitizers', [made]],
+  'measure/test_budget': ['quick sanitizers', [made]],
+  'measure/test_quantile': ['quick sanitizers', [made]],
+  'measure/test_tally': ['quick sanitizers', [measure]],
+  'measure/test_operations': ['quick sanitizers', [made]],
+  'measure/test_random_histories': ['quick sanitizers', [made]],
+  'measure/test_probes': ['quick sanitizers', [measure]],
+  'measure/test_final': ['quick sanitizers', [measure]],
+  'measure/test_random_budget': ['quick sanitizers', [made]],
+  'measure/test_random_remains': ['quick sanitizers', [made]],
+  'measure/test_staleness': ['quick sanitizers', [made]],
+  'measure/test_lost': ['quick sanitizers', [made]],
+  'measure/test_election': ['quick sanitizers', [made]],
+  'measure/test_measures': ['quick sanitizers', [measure]],
+  'measure/test_every_metric': ['quick sanitizers', [made]],
+  'measure/test_questions': ['quick sanitizers', [made]],
+  'models/test_quorum': ['first sanitizers', [quorum_lab]],
+  'models/test_quorum_large': ['first sanitizers', [quorum_lab]],
+  'models/test_quorum_members': ['first', [quorum_lab]],
+  'models/test_quorum_regions': ['first sanitizers', [simulator, models]],
+  'models/test_quorum_repair': ['first sanitizers', [quorum_lab]],
+  'models/test_quorum_ring': ['first sanitizers', [quorum_lab]],
+  'models/test_quorum_versions': ['first sanitizers', [quorum_lab]],
+  'models/test_pbs': ['slow', [wars, simulator, models]],
+  'measure/test_partition_sides': ['quick sanitizers', [lab, measure]],
+  'measure/test_convergence': ['quick sanitizers', [measure]],
+  'models/test_ballot': ['first sanitizers', [lab, models]],
+  'models/test_leader': ['quick sanitizers', [leader_lab]],
+  'models/test_leader_shipping': ['quick sanitizers', [leader_lab]],
+  'models/test_leader_succession': ['quick sanitizers', [leader_lab]],
+  'models/test_memory': ['quick sanitizers', [memory_lab]],
+  'models/test_memory_copies': ['quick sanitizers', [memory_lab]],
+  'models/test_memory_locks': ['quick sanitizers', [memory_lab]],
+  'models/test_accused': ['quick sanitizers', [whole_run]],
+  'models/test_feed': ['first', [whole_run]],
+  'models/test_paxos': ['first sanitizers', [stepped]],
+  'models/test_paxos_single': ['first sanitizers', [stepped]],
+  'models/test_queue': ['quick sanitizers', [queue_lab]],
+  'models/test_queue_mirrors': ['quick', [queue_lab, whole_run]],
+  'models/test_pubsub': ['quick sanitizers', [queue_lab]],
+  'models/test_raft': ['first sanitizers', [stepped]],
+  'models/test_raft_expiry': ['first sanitizers', [stepped]],
+  'models/test_raft_operators': ['first sanitizers', [stepped]],
+  'models/test_raft_random_faults': ['first', [stepped]],
+  'models/test_raft_changes': ['first sanitizers', [stepped]],
+  'runs/test_crash': ['quick sanitizers', [lab, simulator]],
+  'runs/test_run': ['quick sanitizers', [toy]],
+  'runs/test_model_story': ['quick', [toy]],
+  'runs/test_probes': ['quick', [toy]],
+  'runs/test_snapshot': ['quick', [toy]],
+  'runs/test_judge': ['quick sanitizers', [toy]],
+  'runs/test_lean': ['slow', [toy]],
+  'runs/test_states': ['quick sanitizers', [toy]],
+  'runs/test_feed': ['quick sanitizers', [toy]],
+  'runs/test_futures': ['slow', [toy]],
+  'runs/test_given': ['quick sanitizers', [toy]],
+  'runs/test_messages': ['quick sanitizers', [toy]],
+  'runs/test_evidence': ['quick', [toy]],
+  'runs/test_queueing': ['quick', [toy]],
+  'runs/test_retry_storm': ['quick sanitizers', [toy]],
+  'format/test_output': ['quick sanitizers', [simulator]],
+  'trace/test_critical_paths': ['quick', [toy]],
+  'host/test_workers': ['quick sanitizers', [simulator]],
+  'statistics/test_statistics': ['quick', [statistics]],
+  'study/sweep/test_grid': ['quick sanitizers', [simulator]],
+  'study/sweep/test_sweep': ['quick sanitizers', [simulator]],
+  'study/baseline/test_baseline_judge': ['quick sanitizers', [simulator]],
+  'study/sweep/test_compare': ['quick sanitizers', [simulator]],
+  'runs/test_pacelc': ['quick sanitizers', [toy]],
+  'models/test_without': ['quick sanitizers', [whole_run]],
+  'search/hunt/test_swarm': ['slow', [drawn]],
+  'search/hunt/test_values': ['quick', [simulator, models]],
+  'search/hunt/test_starts': ['quick sanitizers', [simulator, models]],
+  'search/hunt/test_profiles': ['quick sanitizers', [simulator, models]],
+  'search/hunt/test_goals': ['quick sanitizers', [toy]],
+  'search/cure/test_cure_runs': ['quick sanitizers', [simulator, models]],
+  'search/shrink/test_shrink': ['quick sanitizers', [simulator]],
+  'search/shrink/test_shrink_steps': ['quick sanitizers', [brittle]],
+  'search/trial/test_pin_faults': ['quick sanitizers', [brittle]],
+  'search/gameday/test_gameday': ['quick sanitizers', [brittle]],
+  'search/why/test_turning_point': ['quick sanitizers', [brittle]],
+  'search/hunt/test_hunt': ['quick sanitizers', [brittle]],
+  'runs/test_claimed': ['quick sanitizers', [simulator]],
+  'account/test_table': ['quick sanitizers', [simulator, accounts]],
+  'search/trial/test_decisions': ['quick sanitizers', [simulator]],
+  'search/trial/test_fingerprint': ['quick sanitizers', [simulator]],
+  'search/trial/test_trial': ['quick sanitizers', [brittle]],
+  'measure/test_messages': ['quick sanitizers', [measure]],
+  'measure/test_metric': ['quick sanitizers', [viz]],
+  'format/test_json': ['quick sanitizers', [scenarios]],
+  'format/test_json_rewrite': ['quick sanitizers', [scenarios]],
+  'format/test_json_write': ['quick sanitizers', [formats]],
+  'scenario/test_scenario': ['quick sanitizers', [fake_model]],
+  'scenario/test_workload_kinds': ['quick sanitizers', [scenarios]],
+  'scenario/test_compose': ['quick sanitizers', [fake_model]],
+  'scenario/test_controls': ['quick sanitizers', [fake_model]],
+  'scenario/test_like_controls': ['quick sanitizers', [whole_run]],
+  'scenario/test_slider': ['quick sanitizers', [scenarios]],
+  'scenario/test_data_files': ['quick sanitizers', [fake_model]],
+  'scenario/test_bad_scenario': ['quick sanitizers', [fake_model]],
+  'runs/words/test_words': ['quick sanitizers', [simulator, models]],
+  'viz/canvas/test_axis': ['quick sanitizers', [viz]],
+  'viz/canvas/test_canvas': ['quick sanitizers', [made_facts]],
+  'viz/run/test_message_causes': ['quick sanitizers', [viz, models]],
+  'viz/run/test_playback': ['quick', [viz, models]],
+  'viz/run/test_script_slice': ['quick sanitizers', [viz, models]],
+  'viz/run/test_stage': ['quick', [viz, models]],
+  'viz/charts/test_architecture': ['quick sanitizers', [made_facts, models]],
+  'viz/charts/test_honest': ['quick', [made_facts]],
+  'viz/charts/test_plots': ['first sanitizers', [made_facts, models]],
+  'viz/charts/test_walls': ['quick sanitizers', [viz]],
+  'viz/many/test_many': ['quick', [made_facts]],
+  'viz/pictures/test_pictures': ['slow', [made_facts]],
+  'viz/window/test_panel': ['quick sanitizers', [window_user]],
+  'viz/window/test_race': ['slow', [window_user]],
+  'viz/window/test_player': ['slow', [made_facts, models]],
+  'viz/window/test_staging': ['slow', [made_facts, models]],
+  'viz/window/test_story': ['quick sanitizers', [made_facts, models]],
+  'viz/window/test_violations': ['quick sanitizers', [made_facts, models]],
+  'viz/window/test_words': ['quick', [made_facts, models]],
 }
 
 test('check-test_exhausted',
   executable('check_test_exhausted', 'check/test_exhausted.c', dependencies: [histories, stored, check_dep],
     link_args: quick_link + ['-Wl,--wrap=malloc', '-Wl,--wrap=calloc', '-Wl,--wrap=realloc']),
-  protocol: 'tap', suite: 'quick', env: {'TEST_ROOT': meson.current_source_dir()})
+  protocol: 'tap', suite: 'first', env: {'TEST_ROOT': meson.current_source_dir()})
 test('check-test_little',
   executable('check_test_little', 'check/test_little.c', dependencies: [ended, check_dep],
     link_args: quick_link + ['-Wl,--wrap=cluster_queue_balance']),
-  protocol: 'tap', suite: 'quick')
+  protocol: 'tap', suite: ['first', 'sanitizers'])
 
-test('models-transcripts', find_program('models/transcripts/play'), args: spacelike, protocol: 'tap', suite: 'quick')
+test('models-transcripts', find_program('models/transcripts/play'), args: spacelike, protocol: 'tap', suite: 'first')
 
 # Parameters and dependencies that users may set.
 test_inputs = executable('models_test_inputs', 'models/test_inputs.c', dependencies: [simulator, models])
 scenarios_folder = meson.project_source_root() / 'scenarios'
-test('models-test_inputs', test_inputs, args: scenarios_folder, protocol: 'tap', suite: 'quick',
+test('models-test_inputs', test_inputs, args: scenarios_folder, protocol: 'tap', suite: ['quick', 'sanitizers'],
   env: {'INPUTS_ONE_OF': '40'})
 test('models-test_inputs-all', test_inputs, args: scenarios_folder, protocol: 'tap', suite: 'full')
 
 drawn_runs = executable('search_drawn_runs', 'search/hunt/drawn_runs.c', dependencies: [simulator, models])
-test('search-hunt-drawn_results', find_program('search/hunt/drawn_results'), args: drawn_runs, protocol: 'tap', suite: 'quick')
+test('search-hunt-drawn_results', find_program('search/hunt/drawn_results'), args: drawn_runs, protocol: 'tap', suite: ['quick', 'libraries'])
 endings = find_program('search/hunt/endings')
 test('search-hunt-endings', endings, args: [spacelike, drawn_runs], protocol: 'tap', suite: 'slow')
 test('search-hunt-endings-read', endings, args: [spacelike, drawn_runs, '100'], protocol: 'tap', suite: 'full')
@@ -302,7 +318,7 @@ test('building-core_alone', find_program('building/core_alone'), args: [spacelik
 # The claims of models, with more seeds in each size. The longest hunts come in parts, so that little is lost if they are
 # interrupted.
 test_claims = executable('search_test_claims', 'search/hunt/test_claims.c', dependencies: [simulator, models, check_dep])
-test('search-hunt-test_claims', test_claims, protocol: 'tap', suite: 'quick', priority: 10)
+test('search-hunt-test_claims', test_claims, protocol: 'tap', suite: ['quick', 'libraries'], priority: 10)
 test('search-hunt-test_claims-100', test_claims, protocol: 'tap', suite: 'strict', priority: 10,
   env: {'CLAIMS_SEEDS': '100', 'CK_RUN_CASE': 'claims'})
 foreach kind : ['designs', 'boundaries', 'beyond']
@@ -323,7 +339,7 @@ foreach model, last : {'raft': 120000, 'paxos': 120000, 'quorum': 120000, 'feed'
   endforeach
 endforeach
 test('search-hunt-walks', find_program('search/hunt/walks'), args: spacelike, protocol: 'tap', suite: 'quick')
-test('search-hunt-broken_rules', find_program('search/hunt/broken_rules'), args: spacelike, protocol: 'tap', suite: 'quick')
+test('search-hunt-broken_rules', find_program('search/hunt/broken_rules'), args: spacelike, protocol: 'tap', suite: 'first')
 test('search-hunt-broken_rules-all', find_program('search/hunt/broken_rules'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
 
 # The search for designs. The full suite compares it with running every candidate.
@@ -338,9 +354,9 @@ test('viz-window-test_layout', test_layout, protocol: 'tap', suite: 'strict')
 test('viz-window-test_layout-all', test_layout, protocol: 'tap', suite: 'full', env: {'SPACELIKE_ALL_LAYOUTS': '1'})
 
 test('viz-choice-test_feeds', executable('viz_choice_test_feeds', 'viz/choice/test_feeds.c', dependencies: [made_facts, models, check_dep]),
-  protocol: 'tap', suite: 'quick')
+  protocol: 'tap', suite: ['quick', 'sanitizers'])
 test('viz-choice-test_gallery', executable('viz_choice_test_gallery', 'viz/choice/test_gallery.c', dependencies: [made_facts, models, check_dep]),
-  protocol: 'tap', suite: 'quick')
+  protocol: 'tap', suite: ['quick', 'sanitizers'])
 
 
 # Computes the reference figures of results/pbs again.
@@ -398,9 +414,9 @@ foreach name : ['one_verdict', 'what_must_not_matter']
   test('runs-' + name, find_program('runs/unusual' / name), args: [spacelike, '30'], protocol: 'tap', suite: 'slow')
   test('runs-' + name + '-all', find_program('runs/unusual' / name), args: [spacelike, '500'], protocol: 'tap', suite: 'full')
 endforeach
-test('runs-audit', find_program('runs/audit/audit'), args: [spacelike, audit_shown, '1-20'], protocol: 'tap', suite: 'slow')
+test('runs-audit', find_program('runs/audit/audit'), args: [spacelike, audit_shown, '1-20'], protocol: 'tap', suite: ['slow', 'libraries'])
 # Here a side is only asked for keys of which it has no copy.
-test('runs-audit-no_copy', find_program('runs/audit/audit'), args: [spacelike, audit_shown, '1401-1401'], protocol: 'tap', suite: 'quick')
+test('runs-audit-no_copy', find_program('runs/audit/audit'), args: [spacelike, audit_shown, '1401-1401'], protocol: 'tap', suite: ['quick', 'libraries'])
 test('runs-audit-all', find_program('runs/audit/audit'), args: [spacelike, audit_shown, 'turn-500'], protocol: 'tap', suite: 'full')
 
 # The table of compare, against the operations of generated files with designs.
@@ -415,131 +431,131 @@ test_queue_reference = executable('runs_test_queue_reference', 'runs/test_queue_
 test('runs-test_queue_reference', test_queue_reference, args: [files('data/runs/hashes.txt'), scenarios_folder], protocol: 'tap',
   suite: 'full')
 
-# Scripts that print TAP.
+# Scripts that need nothing built.
 foreach name : ['source/tidy', 'source/prose', 'docs/links', 'docs/fields', 'source/fault_names', 'source/one_definition', 'source/draw_order', 'source/include_direction', 'building/joining', 'building/launcher', 'runner/counting', 'mutate/selftest']
-  test(name.replace('/', '-'), find_program(name), protocol: 'tap', suite: 'quick')
+  test(name.replace('/', '-'), find_program(name), protocol: 'tap', suite: ['quick', 'source'])
 endforeach
 
 test('source-formatting', find_program('source/formatting'), protocol: 'tap', suite: 'strict')
 test('runner-sizes', find_program('runner/sizes'), protocol: 'tap', suite: 'full')
 
-# Scripts that run the program.
-scripts = [
-  'docs/readme',
-  'docs/reference',
-  'check/three_runs',
-  'command/about/completion',
-  'command/about/explaining',
-  'command/test/ci_text',
-  'command/test/green',
-  'command/test/pipelines',
-  'command/run/links',
-  'command/run/aliases',
-  'command/run/branches',
-  'command/run/transcript',
-  'command/cli',
-  'fuzz/fuzz_commands',
-  'fuzz/fuzz_designs',
-  'fuzz/fuzz_programs',
-  'fuzz/fuzz_scripts',
-  'command/steps/scripts',
-  'command/steps/operations',
-  'command/steps/options',
-  'command/steps/wording',
-  'command/run/load_limit',
-  'command/sweep/shared_database',
-  'models/at_rest',
-  'models/costs',
-  'models/counters',
-  'models/facts',
-  'models/parameters',
-  'models/machine_settings',
-  'models/product_data',
-  'models/fan_out',
-  'models/feeds',
-  'models/feed_trade_off',
-  'measure/pages',
-  'models/products',
-  'models/products_over_regions',
-  'models/product_verdicts',
-  'models/first_scenarios',
-  'models/recoveries',
-  'models/restarts',
-  'models/replacements',
-  'scenario/common_names',
-  'scenario/regions',
-  'scenario/levels',
-  'scenario/like',
-  'scenario/obeyed_settings',
-  'scenario/own_words',
-  'scenario/product_settings',
-  'scenario/first_try',
-  'models/corrected_products',
-  'models/etcd_members',
-  'models/operations',
-  'scenario/defaults/sets',
-  'scenario/language',
-  'study/results_number',
-  'command/surroundings',
-  'command/interrupted',
-  'command/interrupted_later',
-  'command/base/valid_text',
-  'command/large_seeds',
-  'command/leaks',
-  'command/hunt/hunting',
-  'command/sweep/auto_seeds',
-  'command/sweep/choosing',
-  'command/sweep/ledger',
-  'command/sweep/requirements',
-  'command/sweep/searching',
-  'models/paxos_duel',
-  'models/preferred_leader',
-  'models/deployed_designs',
-  'command/hunt/gameday',
-  'command/hunt/atlas',
-  'check/lasting_faults',
-  'check/live_voters',
-  'models/full_ports',
-  'check/fair_verdicts',
-  'command/hunt/goals',
-  'command/hunt/why',
-  'command/run/verdicts',
-  'command/run/luck',
-  'command/run/printed_commands',
-  'command/base/files',
-  'command/base/outputs',
-  'command/base/own_files',
-  'command/base/saved_again',
-  'command/base/pairs',
-  'command/base/agreement',
-  'command/base/unfinished',
-  'docs/commands',
-  'command/base/plugin',
-  'scenario/schema',
-  'study/released',
-  'study/stored',
-  'study/baseline/baseline',
-  'search/hunt/found_bugs',
-  'search/hunt/triggers',
-  'search/hunt/promises',
-  'search/hunt/false_alarms',
-  'search/hunt/rare_states',
-  'runs/stored_runs',
-  'runs/violations',
-  'runs/own_times',
-  'runs/findings',
-  'command/start/new_model',
-  'command/start/origin',
-  'command/steps/laws',
-  'command/steps/plugins',
-  'runs/first_screen',
-  'command/test/never_less',
-  'command/test/one_command',
-  'command/test/whole_job',
-  'study/sweep/sweeping',
-  'study/sweep/tasks',
-  'viz/report/pages',
-]
+# Scripts that run the program, with their suites.
+scripts = {
+  'docs/readme': 'quick',
+  'docs/reference': 'quick libraries',
+  'check/three_runs': 'slow',
+  'command/about/completion': 'quick',
+  'command/about/explaining': 'quick',
+  'command/test/ci_text': 'quick',
+  'command/test/green': 'slow',
+  'command/test/pipelines': 'quick',
+  'command/run/links': 'quick',
+  'command/run/aliases': 'quick',
+  'command/run/branches': 'quick',
+  'command/run/transcript': 'quick',
+  'command/cli': 'first',
+  'fuzz/fuzz_commands': 'quick',
+  'fuzz/fuzz_designs': 'quick',
+  'fuzz/fuzz_programs': 'quick',
+  'fuzz/fuzz_scripts': 'quick',
+  'command/steps/scripts': 'quick',
+  'command/steps/operations': 'quick libraries',
+  'command/steps/options': 'quick',
+  'command/steps/wording': 'quick',
+  'command/run/load_limit': 'quick',
+  'command/sweep/shared_database': 'quick',
+  'models/at_rest': 'slow',
+  'models/costs': 'quick libraries',
+  'models/counters': 'quick',
+  'models/facts': 'quick libraries',
+  'models/parameters': 'slow',
+  'models/machine_settings': 'slow',
+  'models/product_data': 'quick',
+  'models/fan_out': 'quick',
+  'models/feeds': 'quick',
+  'models/feed_trade_off': 'quick',
+  'measure/pages': 'quick',
+  'models/products': 'slow',
+  'models/products_over_regions': 'slow',
+  'models/product_verdicts': 'slow',
+  'models/first_scenarios': 'slow',
+  'models/recoveries': 'quick libraries',
+  'models/restarts': 'quick',
+  'models/replacements': 'quick libraries',
+  'scenario/common_names': 'quick libraries',
+  'scenario/regions': 'quick',
+  'scenario/levels': 'quick',
+  'scenario/like': 'quick',
+  'scenario/obeyed_settings': 'quick',
+  'scenario/own_words': 'quick',
+  'scenario/product_settings': 'quick',
+  'scenario/first_try': 'quick',
+  'models/corrected_products': 'quick',
+  'models/etcd_members': 'quick',
+  'models/operations': 'quick',
+  'scenario/defaults/sets': 'quick',
+  'scenario/language': 'quick',
+  'study/results_number': 'quick',
+  'command/surroundings': 'quick libraries',
+  'command/interrupted': 'slow',
+  'command/interrupted_later': 'quick',
+  'command/base/valid_text': 'quick',
+  'command/large_seeds': 'quick',
+  'command/leaks': 'quick',
+  'command/hunt/hunting': 'quick',
+  'command/sweep/auto_seeds': 'quick',
+  'command/sweep/choosing': 'slow',
+  'command/sweep/ledger': 'slow',
+  'command/sweep/requirements': 'slow',
+  'command/sweep/searching': 'slow',
+  'models/paxos_duel': 'quick',
+  'models/preferred_leader': 'quick',
+  'models/deployed_designs': 'slow',
+  'command/hunt/gameday': 'quick',
+  'command/hunt/atlas': 'quick libraries',
+  'check/lasting_faults': 'quick',
+  'check/live_voters': 'quick',
+  'models/full_ports': 'quick',
+  'check/fair_verdicts': 'quick',
+  'command/hunt/goals': 'quick',
+  'command/hunt/why': 'quick',
+  'command/run/verdicts': 'slow',
+  'command/run/luck': 'quick',
+  'command/run/printed_commands': 'quick',
+  'command/base/files': 'quick',
+  'command/base/outputs': 'quick',
+  'command/base/own_files': 'quick',
+  'command/base/saved_again': 'quick',
+  'command/base/pairs': 'slow',
+  'command/base/agreement': 'quick',
+  'command/base/unfinished': 'slow',
+  'docs/commands': 'quick',
+  'command/base/plugin': 'slow',
+  'scenario/schema': 'slow',
+  'study/released': 'quick',
+  'study/stored': 'quick libraries',
+  'study/baseline/baseline': 'quick',
+  'search/hunt/found_bugs': 'quick libraries',
+  'search/hunt/triggers': 'quick',
+  'search/hunt/promises': 'quick libraries',
+  'search/hunt/false_alarms': 'quick',
+  'search/hunt/rare_states': 'quick',
+  'runs/stored_runs': 'quick',
+  'runs/violations': 'quick',
+  'runs/own_times': 'quick',
+  'runs/findings': 'quick',
+  'command/start/new_model': 'slow',
+  'command/start/origin': 'quick',
+  'command/steps/laws': 'quick',
+  'command/steps/plugins': 'quick',
+  'runs/first_screen': 'quick',
+  'command/test/never_less': 'quick',
+  'command/test/one_command': 'quick',
+  'command/test/whole_job': 'quick',
+  'study/sweep/sweeping': 'quick',
+  'study/sweep/tasks': 'quick',
+  'viz/report/pages': 'quick libraries',
+}
 
 test('command-sweep-auto_seeds-generated', find_program('command/sweep/auto_seeds'), args: [spacelike, '1-50'], protocol: 'tap',
   suite: 'full')
@@ -565,7 +581,7 @@ test('command-test-given_up', find_program('command/test/given_up'), args: space
 test('measure-pages-200', find_program('measure/pages'), args: [spacelike, '200'], protocol: 'tap', suite: 'strict')
 behaviours = executable('check_behaviours', dependencies: checks, link_args: quick_link,
   sources: ['check/invariant/behaviours.c', 'check/invariant/behaviours_paxos.c', 'check/invariant/behaviours_raft.c'])
-test('check-behaviours', behaviours, args: '5000', protocol: 'tap', suite: 'quick')
+test('check-behaviours', behaviours, args: '5000', protocol: 'tap', suite: ['quick', 'sanitizers'])
 test('check-behaviours-all', behaviours, args: '100000', protocol: 'tap', suite: 'full')
 test('check-etcd_raft', find_program('check/invariant/etcd_raft'), args: spacelike, protocol: 'tap', suite: 'full')
 classic_mistakes = find_program('check/invariant/classic_mistakes')
@@ -598,7 +614,7 @@ endforeach
 # The examples of the manual: a few pages that take seconds, and all of them.
 test('docs-examples', find_program('docs/examples'), args: [spacelike, 'docs/guide.md', 'docs/tutorials/plug-in.md',
   'docs/how-to/read-a-run.md', 'docs/how-to/check-a-history.md',
-  'docs/how-to/learn.md'], protocol: 'tap', suite: 'quick')
+  'docs/how-to/learn.md'], protocol: 'tap', suite: ['quick', 'libraries'])
 test('docs-examples-all', find_program('docs/examples'), args: spacelike, protocol: 'tap', suite: 'full')
 test('building-container', find_program('building/container'), protocol: 'tap', suite: 'full')
 
@@ -612,8 +628,8 @@ play_clicks = executable('play_clicks', 'viz/window/play_clicks.c', dependencies
 test('viz-window-clicks', find_program('viz/window/scripts'), args: play_clicks, protocol: 'tap', suite: 'quick')
 
 # A real window on a display of its own.
-test('viz-window', find_program('viz/window/real'), args: [spacelike, play_clicks, '--few'], protocol: 'tap', suite: 'slow')
-test('viz-window-race', find_program('viz/window/race'), args: [spacelike, play_clicks], protocol: 'tap', suite: 'slow')
+test('viz-window', find_program('viz/window/real'), args: [spacelike, play_clicks, '--few'], protocol: 'tap', suite: ['slow', 'libraries'])
+test('viz-window-race', find_program('viz/window/race'), args: [spacelike, play_clicks], protocol: 'tap', suite: ['slow', 'libraries'])
 test('viz-window-feeds', find_program('viz/window/feeds'), args: [spacelike, play_clicks], protocol: 'tap', suite: 'slow')
 test('viz-window-all', find_program('viz/window/real'), args: [spacelike, play_clicks], protocol: 'tap', suite: 'full')
 
@@ -634,10 +650,10 @@ test('study-baseline_rates', baseline_rates, protocol: 'tap', suite: 'full',
 test('study-stored_baseline', find_program('study/baseline/stored_baseline'), args: [spacelike, '--in-turn'], protocol: 'tap', suite: 'full',
   priority: 10)
 test('scenarios', find_program('runs/own_seeds'), args: [spacelike, 'short'], protocol: 'tap',
-  suite: 'quick', priority: 15)
-test('scenarios-long', find_program('runs/own_seeds'), args: [spacelike, 'long'], protocol: 'tap', suite: 'slow', priority: 15)
+  suite: ['first', 'shipped'], priority: 15)
+test('scenarios-long', find_program('runs/own_seeds'), args: [spacelike, 'long'], protocol: 'tap', suite: ['slow', 'shipped'], priority: 15)
 test('study-released_commands', find_program('study/released_commands'), args: spacelike, protocol: 'tap', suite: 'slow')
-test('runs-stated_numbers', find_program('runs/stated_numbers'), protocol: 'tap', suite: 'quick')
+test('runs-stated_numbers', find_program('runs/stated_numbers'), protocol: 'tap', suite: ['quick', 'source'])
 test('runs-stated_numbers-all', find_program('runs/stated_numbers'), args: spacelike, protocol: 'tap', suite: 'full')
 test('runs-answers', find_program('runs/answers'), args: spacelike, protocol: 'tap', suite: 'quick')
 test('runs-twin_process', find_program('runs/twin_process'), args: spacelike, protocol: 'tap', suite: 'quick')
@@ -661,14 +677,14 @@ test('source-linting', find_program('source/linting'), args: meson.project_build
 # -Dc_args=-DFUZZ_WITH_LIBFUZZER and -fsanitize=fuzzer, libFuzzer drives it instead.
 fuzz_scenario = executable('fuzz_scenario', ['fuzz/fuzz_scenario.c', 'fuzz/mutate.c'], dependencies: fake_model)
 seeds = files('data/scenario/everything.json', 'data/scenario/over.json', 'data/scenario/base.json', 'data/scenario/guesses.json')
-test('fuzz-scenario', fuzz_scenario, args: seeds, protocol: 'tap', suite: 'quick')
+test('fuzz-scenario', fuzz_scenario, args: seeds, protocol: 'tap', suite: ['quick', 'sanitizers'])
 test('fuzz-scenario-long', fuzz_scenario, args: seeds, protocol: 'tap', suite: 'full',
   env: {'FUZZ_ROUNDS': '100000'})
 fuzz_text = executable('fuzz_text', ['fuzz/fuzz_text.c', 'fuzz/mutate.c'], dependencies: formats)
-test('fuzz-text', fuzz_text, protocol: 'tap', suite: 'quick')
+test('fuzz-text', fuzz_text, protocol: 'tap', suite: ['quick', 'sanitizers'])
 test('fuzz-text-long', fuzz_text, protocol: 'tap', suite: 'full', env: {'FUZZ_ROUNDS': '1000000'})
 fuzz_round_trips = executable('fuzz_round_trips', ['fuzz/fuzz_round_trips.c', 'fuzz/mutate.c'], dependencies: fake_model)
-test('fuzz-round_trips', fuzz_round_trips, protocol: 'tap', suite: 'quick')
+test('fuzz-round_trips', fuzz_round_trips, protocol: 'tap', suite: ['quick', 'sanitizers'])
 test('fuzz-round_trips-long', fuzz_round_trips, protocol: 'tap', suite: 'full', env: {'FUZZ_ROUNDS': '100000'})
 if has_extensions # it also reads reproductions
   fuzz_stored = executable('fuzz_stored', ['fuzz/fuzz_stored.c', 'fuzz/mutate.c'], dependencies: [viz, simulator, models, gsl])
@@ -682,16 +698,16 @@ test('fuzz-fuzz_programs-long', find_program('fuzz/fuzz_programs'), args: [space
 if has_extensions
   subdir('ext')
 endif
-foreach name, dependencies : units
-  program = executable(name.underscorify(), name + '.c', dependencies: dependencies + [check_dep, gsl],
+foreach name, row : units
+  program = executable(name.underscorify(), name + '.c', dependencies: row[1] + [check_dep, gsl],
     link_args: quick_link, override_options: quick_compile)
-  test(name.replace('/', '-'), program, protocol: 'tap', suite: name in slow ? 'slow' : 'quick',
+  test(name.replace('/', '-'), program, protocol: 'tap', suite: row[0].split(),
     env: {'TEST_ROOT': meson.current_source_dir()})
   if name in ['ext/workbench/test_edit', 'ext/workbench/test_walk']
     test(name.replace('/', '-') + '-all', program, protocol: 'tap', suite: 'full',
       env: {'TEST_ROOT': meson.current_source_dir(), 'TEST_ALL': '1', 'CK_DEFAULT_TIMEOUT': '600'})
   endif
 endforeach
-foreach name : scripts
-  test(name.replace('/', '-'), find_program(name), args: spacelike, protocol: 'tap', suite: name in slow ? 'slow' : 'quick')
+foreach name, suites : scripts
+  test(name.replace('/', '-'), find_program(name), args: spacelike, protocol: 'tap', suite: suites.split())
 endforeach

@@ -24,7 +24,7 @@ if has_processes
     override_options: ['b_sanitize=none'])
   test('ext-programs-test_process',
     executable('process_test_process', 'programs/test_process.c', dependencies: [processes, check_dep], link_args: quick_link),
-    protocol: 'tap', suite: 'quick', env: {'TEST_PROGRAMS': programs.full_path()}, depends: programs)
+    protocol: 'tap', suite: ['quick', 'sanitizers'], env: {'TEST_PROGRAMS': programs.full_path()}, depends: programs)
 endif
 
 # Random records, compared with the formats' own C libraries, if they are installed.
@@ -37,7 +37,7 @@ made_records = declare_dependency(link_with: made_records_lib, dependencies: [mo
 test('ext-models-rpc-test_schemas',
   executable('models_rpc_test_schemas', 'models/rpc/test_schemas.c', dependencies: [made_records, formats, check_dep],
     c_args: '-DSTORED_TABLE="@0@"'.format(meson.project_source_root() / 'sim/ext/models/command/schemas.inc')),
-  protocol: 'tap', suite: 'quick')
+  protocol: 'tap', suite: ['quick', 'sanitizers'])
 test('ext-models-rpc-test_reading',
   executable('models_rpc_test_reading', 'models/rpc/test_reading.c', dependencies: [made_records, check_dep]),
   protocol: 'tap', suite: 'quick')
@@ -52,7 +52,7 @@ foreach name, package : {
         executable('models_rpc_test_libraries_' + format,
           ['models/rpc/test_libraries.c', 'models/rpc/libraries' / name + '.c'],
           c_args: '-DLIBRARY=library_' + format, dependencies: [made_records, library, check_dep]),
-        protocol: 'tap', suite: 'quick')
+        protocol: 'tap', suite: ['quick', 'sanitizers'])
     else
       test(title, find_program('printf'), args: '1..1\nok 1 - @0@ # SKIP the build lacks @1@\n'.format(format, package),
         protocol: 'tap', suite: 'quick')
@@ -68,11 +68,11 @@ endforeach
 test('ext-models-transactions-test_values',
   executable('models_transactions_test_values', 'models/transactions/test_values.c', dependencies: [tx_lab, check_dep],
     link_args: quick_link + ['-Wl,--wrap=memmove']),
-  protocol: 'tap', suite: 'quick')
+  protocol: 'tap', suite: ['quick', 'sanitizers'])
 
 # Exploration of all event orders: its shortcuts must not miss any state. The full suite also has larger limits.
 test_explore = executable('search_test_explore', 'explore/test_explore.c', dependencies: [simulator, models, check_dep])
-test('ext-explore-test_explore', test_explore, protocol: 'tap', suite: 'slow')
+test('ext-explore-test_explore', test_explore, protocol: 'tap', suite: ['slow', 'sanitizers'])
 test('ext-explore-test_explore-wide', test_explore, protocol: 'tap', suite: 'full', env: {'EXPLORE_ALL': '1'})
 test('ext-programs-real_etcd', find_program('programs/real_etcd'), args: spacelike, protocol: 'tap', suite: 'full')
 
@@ -89,7 +89,7 @@ foreach name : ['application', 'calls', 'linux', 'tcp']
 endforeach
 foreach name : ['image_files', 'image_nodes', 'image_container']
   test('ext-programs-' + name, find_program('programs' / name), args: spacelike, protocol: 'tap',
-    suite: name == 'image_nodes' ? 'slow' : 'quick')
+    suite: [name == 'image_nodes' ? 'slow' : 'quick', 'libraries'])
 endforeach
 foreach part : [
   ['python-part', 'strict', 'python test_select test_epoll test_fcntl test_time test_mmap test_os test_posix'],
@@ -138,7 +138,7 @@ test('ext-programs-program_walk', find_program('programs/program_walk'), args: s
 
 # Scenarios that crash libraft, and a check for name clashes with the library.
 test('ext-models-libraft_crashes', find_program('models/libraft_crashes'), args: [spacelike, meson.project_build_root()], protocol: 'tap',
-  suite: 'quick')
+  suite: ['quick', 'libraries'])
 
 test('ext-learn-traces-way_back-templates', find_program('learn/traces/way_back'), args: [spacelike, '--templates'], protocol: 'tap',
   suite: 'full')
@@ -163,7 +163,7 @@ endforeach
 # The module that runs in web pages.
 foreach which : ['quick', 'full']
   test('ext-web-module-' + which, find_program('web/module'), args: [spacelike, meson.project_build_root(), which],
-    protocol: 'tap', suite: which, priority: 5)
+    protocol: 'tap', suite: which == 'quick' ? [which, 'libraries'] : which, priority: 5)
 endforeach
 
 # In several tests, because all parts together take nearly as long as a test may.
@@ -194,19 +194,19 @@ test('ext-programs-real_collapse', find_program('programs/real_collapse'), args:
   priority: -10, is_parallel: false)
 
 # Every scenario meets its expectations: with its own seed, and with twenty seeds in the full suite.
-test('ext-scenarios', find_program('../runs/own_seeds'), args: [spacelike, 'extensions'], protocol: 'tap', suite: 'quick', priority: 15)
+test('ext-scenarios', find_program('../runs/own_seeds'), args: [spacelike, 'extensions'], protocol: 'tap', suite: ['quick', 'shipped'], priority: 15)
 test('ext-capacity-designs', find_program('capacity/designs'), args: spacelike, protocol: 'tap', suite: 'strict')
 test('ext-capacity-feeds', find_program('capacity/feeds'), args: spacelike, protocol: 'tap', suite: 'strict')
 test('ext-capacity-feeds-starter', find_program('capacity/feeds'), args: [spacelike, '--starter'], protocol: 'tap', suite: 'full')
 test('ext-capacity', find_program('capacity/capacity'), args: spacelike, protocol: 'tap', suite: 'strict')
 fuzz_service = executable('fuzz_service', ['fuzz/fuzz_service.c', '../fuzz/mutate.c'], dependencies: [simulator, models])
 every_step = files('../data/service/everything.json')
-test('fuzz-service', fuzz_service, args: every_step, protocol: 'tap', suite: 'quick', priority: 5)
+test('fuzz-service', fuzz_service, args: every_step, protocol: 'tap', suite: ['quick', 'sanitizers'], priority: 5)
 test('fuzz-service-long', fuzz_service, args: every_step, protocol: 'tap', suite: 'full',
   env: {'FUZZ_ROUNDS': '100000'})
 test('ext-learn-traces-test_spans_read',
   executable('learn_traces_test_spans_read', 'learn/traces/test_spans_read.c', dependencies: [simulator, models]),
-  args: files('../data/learned/sdk-otlp.jsonl', '../data/learned/sdk-zipkin.json', '../data/learned/zipkin-shared.json'), protocol: 'tap', suite: 'quick')
+  args: files('../data/learned/sdk-otlp.jsonl', '../data/learned/sdk-zipkin.json', '../data/learned/zipkin-shared.json'), protocol: 'tap', suite: ['quick', 'sanitizers'])
 fuzz_measured = executable('fuzz_measured', ['fuzz/fuzz_measured.c', '../fuzz/mutate.c'], dependencies: [simulator, models])
 measurements = []
 foreach name : ['learned/jaeger.json', 'learned/otlp.json', 'learned/own-lines.json', 'measured/k6.csv', 'measured/k6.json',
@@ -219,7 +219,7 @@ foreach name : ['learned/jaeger.json', 'learned/otlp.json', 'learned/own-lines.j
                 'learned/sdk-otlp.jsonl', 'learned/sdk-zipkin.json', 'learned/zipkin-shared.json']
   measurements += files('../data' / name)
 endforeach
-test('fuzz-measured', fuzz_measured, args: measurements, protocol: 'tap', suite: 'quick', priority: 5)
+test('fuzz-measured', fuzz_measured, args: measurements, protocol: 'tap', suite: ['quick', 'sanitizers'], priority: 5)
 test('fuzz-measured-long', fuzz_measured, args: measurements, protocol: 'tap', suite: 'full',
   env: {'FUZZ_ROUNDS': '20000'})
 filled_list = executable('filled_list', 'programs/filled_list.c', dependencies: [simulator, models])
@@ -227,7 +227,7 @@ test('ext-programs-compose_meaning', find_program('programs/compose_meaning'), a
 fuzz_manifests = executable('fuzz_manifests', ['fuzz/fuzz_manifests.c', '../fuzz/mutate.c'], dependencies: [simulator, models])
 manifests = files('../../docs/samples/compose.yaml', '../data/manifests/kubectl.json', '../../docs/samples/shop.yaml',
   '../data/application/compose.yaml', '../data/application/Dockerfile')
-test('fuzz-manifests', fuzz_manifests, args: manifests, protocol: 'tap', suite: 'quick')
+test('fuzz-manifests', fuzz_manifests, args: manifests, protocol: 'tap', suite: ['quick', 'sanitizers'])
 test('fuzz-manifests-long', fuzz_manifests, args: manifests, protocol: 'tap', suite: 'full',
   priority: 5, env: {'FUZZ_ROUNDS': '30000'})
 fuzz_history = executable('fuzz_history', 'fuzz/fuzz_history.c', dependencies: checks)
@@ -238,130 +238,130 @@ foreach name : ['syntax.edn', 'list-g1c.edn', 'rw-update-skew.edn', 'queue-repea
                 'keyed-cas-flat.edn', 'counter-in-the-end.edn', 'set-broadcast-lost.edn', 'levels-flip-flop.edn', 'bad-columns.csv']
   histories_of_others += files('../data/histories' / name)
 endforeach
-test('fuzz-history', fuzz_history, args: histories_of_others, protocol: 'tap', suite: 'quick')
+test('fuzz-history', fuzz_history, args: histories_of_others, protocol: 'tap', suite: ['quick', 'sanitizers'])
 test('fuzz-history-long', fuzz_history, args: histories_of_others, protocol: 'tap', suite: 'full',
   env: {'FUZZ_ROUNDS': '300000'})
 
 units += {
-  'ext/models/test_answers': [stored],
-  'ext/histories/test_both_judges': [ended],
-  'ext/histories/test_judges': [checks],
-  'ext/histories/test_formats': [checks],
-  'ext/models/test_ended': [ended],
-  'ext/models/test_final_reads': [ended],
-  'ext/histories/test_recorded': [checks],
-  'ext/histories/test_recorded_drawn': [recorded_drawn],
-  'ext/models/transactions/test_transaction_orders': [checks],
-  'ext/histories/test_state_machine': [stored],
-  'ext/models/test_crdt': [stepped],
-  'ext/models/test_log': [log_lab],
-  'ext/models/test_log_bugs': [log_lab],
-  'ext/models/test_log_cleaning': [log_lab],
-  'ext/models/test_log_groups': [log_lab],
-  'ext/models/test_log_nodes': [whole_run],
-  'ext/models/test_log_transactions': [log_lab],
-  'ext/models/test_log_random_faults': [log_lab],
-  'ext/models/ids/test_ids': [stepped, whole_run],
-  'ext/models/ratelimit/test_ratelimit': [stepped, whole_run],
-  'ext/models/test_storage': [stepped, whole_run],
-  'ext/models/test_lock': [whole_run],
-  'ext/models/test_autoscaler': [whole_run],
-  'ext/models/test_outbox': [whole_run],
-  'ext/models/test_payments': [stepped, whole_run],
-  'ext/programs/test_maelstrom': [whole_run],
-  'ext/models/test_shards': [whole_run],
-  'ext/models/test_multileader': [stepped],
-  'ext/models/test_cache': [whole_run],
-  'ext/models/test_chain': [stepped, whole_run],
-  'ext/models/test_libraft': [stepped],
-  'ext/models/test_epaxos': [stepped, whole_run],
-  'ext/models/transactions/test_bugs': [whole_run],
-  'ext/models/transactions/test_hermitage': [tx_lab],
-  'ext/models/transactions/test_transactions': [tx_lab],
-  'ext/models/rpc/test_cost': [models],
-  'ext/models/rpc/test_record': [models],
-  'ext/models/rpc/test_rpc': [whole_run],
-  'ext/models/test_saga': [whole_run],
-  'ext/models/test_station': [whole_run],
-  'ext/models/test_vr': [stepped, whole_run],
-  'ext/models/test_vr_random_faults': [stepped],
-  'ext/models/test_zab': [stepped],
-  'ext/models/test_zab_clients': [stepped],
-  'ext/models/test_gossip': [stepped, whole_run, statistics],
-  'ext/models/test_swim': [stepped, whole_run, statistics],
-  'ext/models/test_lifeguard': [stepped],
-  'ext/exports/test_telemetry': [toy],
-  'ext/exports/test_sampling': [toy],
-  'ext/exports/test_side_calls': [toy],
-  'ext/teaching/test_drawing': [simulator, models],
-  'ext/reproductions/test_theory': [simulator],
-  'ext/models/test_balancer': [simulator, models],
-  'ext/models/test_balancer_service': [whole_run],
-  'ext/models/test_balancer_upgrade': [whole_run],
-  'ext/models/test_balancer_dns': [whole_run],
-  'ext/models/test_tables': [simulator, models],
-  'ext/models/test_plans': [whole_run],
-  'ext/programs/test_swarm_servers': [simulator, models],
-  'ext/explore/test_explore_parts': [brittle],
-  'ext/explore/test_explore_choices': [brittle],
-  'ext/teaching/test_challenge': [fake_model],
-  'ext/workbench/test_edit': [drawing, whole_run],
-  'ext/workbench/test_walk': [drawing],
-  'ext/workbench/test_before_after': [viz, simulator, models],
-  'ext/workbench/test_board': [viz, models],
-  'ext/workbench/test_search': [viz, models],
+  'ext/models/test_answers': ['quick sanitizers', [stored]],
+  'ext/histories/test_both_judges': ['quick sanitizers', [ended]],
+  'ext/histories/test_judges': ['quick sanitizers', [checks]],
+  'ext/histories/test_formats': ['quick sanitizers', [checks]],
+  'ext/models/test_ended': ['quick sanitizers', [ended]],
+  'ext/models/test_final_reads': ['quick sanitizers', [ended]],
+  'ext/histories/test_recorded': ['quick sanitizers', [checks]],
+  'ext/histories/test_recorded_drawn': ['quick', [recorded_drawn]],
+  'ext/models/transactions/test_transaction_orders': ['quick sanitizers', [checks]],
+  'ext/histories/test_state_machine': ['quick sanitizers', [stored]],
+  'ext/models/test_crdt': ['quick sanitizers', [stepped]],
+  'ext/models/test_log': ['quick sanitizers', [log_lab]],
+  'ext/models/test_log_bugs': ['quick sanitizers', [log_lab]],
+  'ext/models/test_log_cleaning': ['quick sanitizers', [log_lab]],
+  'ext/models/test_log_groups': ['quick sanitizers', [log_lab]],
+  'ext/models/test_log_nodes': ['quick sanitizers', [whole_run]],
+  'ext/models/test_log_transactions': ['quick sanitizers', [log_lab]],
+  'ext/models/test_log_random_faults': ['quick', [log_lab]],
+  'ext/models/ids/test_ids': ['quick', [stepped, whole_run]],
+  'ext/models/ratelimit/test_ratelimit': ['quick sanitizers', [stepped, whole_run]],
+  'ext/models/test_storage': ['quick', [stepped, whole_run]],
+  'ext/models/test_lock': ['quick sanitizers', [whole_run]],
+  'ext/models/test_autoscaler': ['quick sanitizers', [whole_run]],
+  'ext/models/test_outbox': ['quick sanitizers', [whole_run]],
+  'ext/models/test_payments': ['quick', [stepped, whole_run]],
+  'ext/programs/test_maelstrom': ['quick sanitizers', [whole_run]],
+  'ext/models/test_shards': ['quick', [whole_run]],
+  'ext/models/test_multileader': ['quick sanitizers', [stepped]],
+  'ext/models/test_cache': ['quick', [whole_run]],
+  'ext/models/test_chain': ['quick sanitizers', [stepped, whole_run]],
+  'ext/models/test_libraft': ['quick sanitizers libraries', [stepped]],
+  'ext/models/test_epaxos': ['quick sanitizers', [stepped, whole_run]],
+  'ext/models/transactions/test_bugs': ['quick', [whole_run]],
+  'ext/models/transactions/test_hermitage': ['quick sanitizers', [tx_lab]],
+  'ext/models/transactions/test_transactions': ['quick sanitizers', [tx_lab]],
+  'ext/models/rpc/test_cost': ['quick sanitizers', [models]],
+  'ext/models/rpc/test_record': ['quick sanitizers', [models]],
+  'ext/models/rpc/test_rpc': ['quick', [whole_run]],
+  'ext/models/test_saga': ['quick sanitizers', [whole_run]],
+  'ext/models/test_station': ['quick sanitizers', [whole_run]],
+  'ext/models/test_vr': ['quick sanitizers', [stepped, whole_run]],
+  'ext/models/test_vr_random_faults': ['quick sanitizers', [stepped]],
+  'ext/models/test_zab': ['quick sanitizers', [stepped]],
+  'ext/models/test_zab_clients': ['quick sanitizers', [stepped]],
+  'ext/models/test_gossip': ['quick', [stepped, whole_run, statistics]],
+  'ext/models/test_swim': ['quick sanitizers', [stepped, whole_run, statistics]],
+  'ext/models/test_lifeguard': ['quick sanitizers', [stepped]],
+  'ext/exports/test_telemetry': ['quick sanitizers', [toy]],
+  'ext/exports/test_sampling': ['quick sanitizers', [toy]],
+  'ext/exports/test_side_calls': ['quick sanitizers', [toy]],
+  'ext/teaching/test_drawing': ['quick', [simulator, models]],
+  'ext/reproductions/test_theory': ['slow sanitizers', [simulator]],
+  'ext/models/test_balancer': ['quick sanitizers', [simulator, models]],
+  'ext/models/test_balancer_service': ['quick', [whole_run]],
+  'ext/models/test_balancer_upgrade': ['quick sanitizers', [whole_run]],
+  'ext/models/test_balancer_dns': ['quick', [whole_run]],
+  'ext/models/test_tables': ['quick sanitizers', [simulator, models]],
+  'ext/models/test_plans': ['quick sanitizers', [whole_run]],
+  'ext/programs/test_swarm_servers': ['quick sanitizers', [simulator, models]],
+  'ext/explore/test_explore_parts': ['quick sanitizers', [brittle]],
+  'ext/explore/test_explore_choices': ['quick sanitizers', [brittle]],
+  'ext/teaching/test_challenge': ['quick sanitizers', [fake_model]],
+  'ext/workbench/test_edit': ['slow sanitizers libraries', [drawing, whole_run]],
+  'ext/workbench/test_walk': ['slow sanitizers', [drawing]],
+  'ext/workbench/test_before_after': ['quick sanitizers', [viz, simulator, models]],
+  'ext/workbench/test_board': ['quick sanitizers', [viz, models]],
+  'ext/workbench/test_search': ['quick sanitizers', [viz, models]],
 }
 
 test('ext-capacity-clicks', find_program('../viz/window/scripts'), args: [play_clicks, meson.current_source_dir() / 'capacity/clicks'],
   protocol: 'tap', suite: 'quick')
 
-scripts += [
-  'ext/histories/recorded_evidence',
-  'ext/histories/recorded_histories',
-  'ext/histories/recorded_levels',
-  'ext/histories/recorded_objects',
-  'ext/histories/recorded_random',
-  'ext/histories/recorded_rules',
-  'ext/histories/shared_histories',
-  'ext/bench/figures',
-  'ext/mcp/lifecycle',
-  'ext/mcp/talking',
-  'ext/exports/faults_as',
-  'ext/exports/toxiproxy',
-  'ext/teaching/practice',
-  'ext/teaching/course',
-  'ext/programs/compose',
-  'ext/programs/secrets',
-  'ext/fuzz/fuzz_mcp',
-  'ext/exports/operators',
-  'ext/learn/learning',
-  'ext/learn/manifests',
-  'ext/services/collapse',
-  'ext/exports/traces',
-  'ext/models/transactions/runs',
-  'ext/models/salted_total',
-  'ext/measured/measured',
-  'ext/services/guesses',
-  'ext/services/lost_stores',
-  'ext/services/mended',
-  'ext/services/checks',
-  'ext/services/mistakes',
-  'ext/services/report',
-  'ext/services/reports',
-  'ext/services/rows',
-  'ext/services/schedules',
-  'ext/services/steps',
-  'ext/services/stores',
-  'ext/services/templates',
-  'ext/services/waits',
-  'ext/programs/interrupted_servers',
-  'ext/capacity/keeping_up',
-  'ext/explore/explore',
-  'ext/explore/explore_counts',
-  'ext/services/hunts',
-  'ext/rare/rare',
-  'ext/learn/traces/findings',
-  'ext/learn/traces/instrumented',
-  'ext/learn/traces/misreads',
-  'ext/learn/traces/way_back',
-]
+scripts += {
+  'ext/histories/recorded_evidence': 'quick',
+  'ext/histories/recorded_histories': 'quick',
+  'ext/histories/recorded_levels': 'quick',
+  'ext/histories/recorded_objects': 'slow',
+  'ext/histories/recorded_random': 'quick',
+  'ext/histories/recorded_rules': 'quick',
+  'ext/histories/shared_histories': 'quick',
+  'ext/bench/figures': 'slow',
+  'ext/mcp/lifecycle': 'quick',
+  'ext/mcp/talking': 'quick',
+  'ext/exports/faults_as': 'quick',
+  'ext/exports/toxiproxy': 'quick',
+  'ext/teaching/practice': 'quick',
+  'ext/teaching/course': 'quick',
+  'ext/programs/compose': 'quick',
+  'ext/programs/secrets': 'quick',
+  'ext/fuzz/fuzz_mcp': 'quick',
+  'ext/exports/operators': 'slow',
+  'ext/learn/learning': 'quick',
+  'ext/learn/manifests': 'quick',
+  'ext/services/collapse': 'quick',
+  'ext/exports/traces': 'slow',
+  'ext/models/transactions/runs': 'quick',
+  'ext/models/salted_total': 'quick',
+  'ext/measured/measured': 'quick',
+  'ext/services/guesses': 'quick',
+  'ext/services/lost_stores': 'quick',
+  'ext/services/mended': 'quick',
+  'ext/services/checks': 'quick',
+  'ext/services/mistakes': 'quick libraries',
+  'ext/services/report': 'quick',
+  'ext/services/reports': 'quick',
+  'ext/services/rows': 'quick',
+  'ext/services/schedules': 'slow',
+  'ext/services/steps': 'quick',
+  'ext/services/stores': 'quick',
+  'ext/services/templates': 'quick',
+  'ext/services/waits': 'quick',
+  'ext/programs/interrupted_servers': 'quick',
+  'ext/capacity/keeping_up': 'quick',
+  'ext/explore/explore': 'quick',
+  'ext/explore/explore_counts': 'quick',
+  'ext/services/hunts': 'slow',
+  'ext/rare/rare': 'slow',
+  'ext/learn/traces/findings': 'quick',
+  'ext/learn/traces/instrumented': 'quick',
+  'ext/learn/traces/misreads': 'quick',
+  'ext/learn/traces/way_back': 'quick',
+}

@@ -75,7 +75,7 @@ def tests_of(build: Path, known_seconds: dict[str, float]) -> list[Test]:
     project, found = json.loads(listed.stdout), []
     files = {target["id"]: [os.path.relpath(name, build) for name in target["filename"]] for target in project["targets"]}
     for test in project["tests"]:
-        is_quick = any(suite.split(":")[-1] in ("quick", "slow") for suite in test["suite"])
+        is_quick = any(suite.split(":")[-1] in ("first", "quick", "slow") for suite in test["suite"])
         targets = [name for target in test["depends"] for name in files[target]]
         if is_quick and (targets or str(build) in test["cmd"]):
             found.append(Test(test["name"], test["cmd"], test["env"], test["workdir"] or str(build), test["timeout"] * 5, targets))
