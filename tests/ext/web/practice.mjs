@@ -80,11 +80,13 @@ tell('"Solved" does not stand above a run that fails', /solved/i.test(await page
 await reopenWith(await stored());
 expect('progress is remembered, with the design', await page.textContent('#tries'), /^solved$/);
 
-const released = readFileSync('tests/data/released/291b91fe/progress.json', 'utf8'), [[path, before]] = Object.entries(JSON.parse(released));
-await reopenWith(released);
-expect('progress of version 1 opens', `${await page.textContent('#solved')}; ${await chosen(page)}`, /^1 of 1 solved; 8,.*,one loads$/);
-await attempt();
-expect('and goes on whole', await stored(), JSON.stringify({ ...JSON.parse(released), [path]: { ...before, tries: before.tries + 1 }, version: 2 }));
+for (const [version, folder] of [[1, '291b91fe'], [2, 'requirements']]) {
+    const released = readFileSync(`tests/data/released/${folder}/progress.json`, 'utf8'), [[path, before]] = Object.entries(JSON.parse(released));
+    await reopenWith(released);
+    expect(`progress of version ${version} opens`, `${await page.textContent('#solved')}; ${await chosen(page)}`, /^1 of 1 solved; 8,.*,one loads$/);
+    await attempt();
+    expect('and goes on whole', await stored(), JSON.stringify({ ...JSON.parse(released), [path]: { ...before, tries: before.tries + 1 }, version: 2 }));
+}
 
 for (const [name, text, words] of [['newer', '{"version":3,"all":[]}', 'format version 3'], ['damaged', '{"a":', 'damaged']]) {
     await reopenWith(text);
