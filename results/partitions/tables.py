@@ -58,9 +58,9 @@ def counts(name: str, suffix: str) -> List[List[str]]:
     return [[design + suffix, *(f"{own[outcome]:,}" for outcome in [*OUTCOMES, "fails"])] for design, own in found.items()]
 
 
-def score(product: str, side: str) -> str:
+def score(product: str) -> str:
     """A shape agrees if every outcome of the real servers also occurs among the model's runs with no node behind."""
-    model = {row["cut"]: outcomes(row["runs"]) for row in load(f"{product}-{side}.tsv")}
+    model = {row["cut"]: outcomes(row["runs"]) for row in load(f"{product}-model.tsv")}
     real = [row for row in load(f"{product}-real.tsv") if row["outcome"] != "no-quorum"]
     return f"{sum(outcomes(row['runs']) <= model.get(row['cut'], set()) for row in real)} of {len(real)}"
 
@@ -76,7 +76,6 @@ def beside_paper(design: str) -> List[str]:
 
 def page() -> str:
     lines = table("Shapes by outcome", ["", *OUTCOMES, "a connected quorum stops"], counts("two-way.tsv", "") + counts("one-way.tsv.xz", ", one-way"))
-    lines += table("Shapes that agree with real servers", ["", "predicted", "this version"],
-                   [[name, score(name, "predicted"), score(name, "model")] for name in ("etcd", "zookeeper")])
+    lines += table("Shapes that agree with real servers", ["", "shapes"], [[name, score(name)] for name in ("etcd", "zookeeper")])
     lines += table("Stable progress: Omni-Paxos/ours", ["", "quorum loss", "constrained election", "chained"], list(map(beside_paper, PAPER)))
     return README.read_text().split(MARK)[0] + MARK + "\n".join(lines) + "\n"
