@@ -343,7 +343,7 @@ scripts += [
   'ext/measured/measured',
   'ext/services/guesses',
   'ext/services/lost_stores',
-  'ext/services/mended',
+  'ext/services/edge_cases',
   'ext/services/checks',
   'ext/services/mistakes',
   'ext/services/report',
