@@ -105,11 +105,11 @@ static bool read_run(struct text *error) {
 }
 
 static bool read_run_with_table(struct text *error) {
-    return read_saved("4aa4e889/starters/feed", "4aa4e889/starters/feed.json", error);
+    return read_saved("run-without-scenario/starters/feed", "run-without-scenario/starters/feed.json", error);
 }
 
 static bool read_run_with_timeline(struct text *error) {
-    return read_saved("42b440cc2/starters/raft", "42b440cc2/starters/raft/" SAVED_SCENARIO, error);
+    return read_saved("versioned/starters/raft", "versioned/starters/raft/" SAVED_SCENARIO, error);
 }
 
 static bool read_reproduction(struct text *error) {
@@ -153,10 +153,10 @@ static const struct {
              {"run/summary.json", read_run, 25},
              {"run/ops.csv", read_run, 25},
              {"run/series.csv", read_run, 25},
-             {"4aa4e889/starters/feed/summary.json", read_run_with_table, 10},
-             {"4aa4e889/starters/feed/pages.csv", read_run_with_table, 10},
-             {"42b440cc2/starters/raft/timeline.json", read_run_with_timeline, 25},
-             {"42b440cc2/starters/raft/timeline.csv", read_run_with_timeline, 25},
+             {"run-without-scenario/starters/feed/summary.json", read_run_with_table, 10},
+             {"run-without-scenario/starters/feed/pages.csv", read_run_with_table, 10},
+             {"versioned/starters/raft/timeline.json", read_run_with_timeline, 25},
+             {"versioned/starters/raft/timeline.csv", read_run_with_timeline, 25},
              {"reproduction/reproduction.json", read_reproduction, 100},
              {"arrivals.csv", read_arrivals, 100},
              {"edges.csv", read_edges, 100},

@@ -80,7 +80,7 @@ tell('"Solved" does not stand above a run that fails', /solved/i.test(await page
 await reopenWith(await stored());
 expect('progress is remembered, with the design', await page.textContent('#tries'), /^solved$/);
 
-for (const [version, folder] of [[1, '291b91fe'], [2, 'requirements']]) {
+for (const [version, folder] of [[1, 'unversioned'], [2, 'requirements']]) {
     const released = readFileSync(`tests/data/released/${folder}/progress.json`, 'utf8'), [[path, before]] = Object.entries(JSON.parse(released));
     await reopenWith(released);
     expect(`progress of version ${version} opens`, `${await page.textContent('#solved')}; ${await chosen(page)}`, /^1 of 1 solved; 8,.*,one loads$/);

@@ -120,9 +120,9 @@ tell('a swipe over the player scrolls', await phone.evaluate(() => scrollY) < of
 await phone.waitForTimeout(300);
 expect('and cuts nothing off', await trace(phone), crashed);
 
-const released = readFileSync('tests/data/released/291b91fe/link.txt', 'utf8').trim();
+const released = readFileSync('tests/data/released/unversioned/link.txt', 'utf8').trim();
 await phone.goto(`file://${file}#${released.split('#')[1]}`);
-expect('a link from the page of 291b91fe opens', await trace(phone, crashed), three);
+expect('a stored link of version 1 opens', await trace(phone, crashed), three);
 await phone.goto(link.replace('#v=3', '#v=4'));
 await appears(phone, '#refusal', 'format version 4');
 await phone.goto(link.slice(0, -20));
