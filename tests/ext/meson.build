@@ -343,7 +343,7 @@ scripts += {
   'ext/measured/measured': 'quick',
   'ext/services/guesses': 'quick',
   'ext/services/lost_stores': 'quick',
-  'ext/services/mended': 'quick',
+  'ext/services/edge_cases': 'quick',
   'ext/services/checks': 'quick',
   'ext/services/mistakes': 'quick libraries',
   'ext/services/report': 'quick',
