@@ -408,8 +408,19 @@ test('scenario-defaults-laws', find_program('scenario/defaults/laws'), args: [sp
 test('scenario-defaults-laws-all', find_program('scenario/defaults/laws'), args: [spacelike, '1-200'], protocol: 'tap', suite: 'full')
 test('runs-misleading', find_program('runs/misleading'), args: spacelike, protocol: 'tap', suite: 'quick')
 test('runs-cut_off', find_program('runs/cut_off'), args: spacelike, protocol: 'tap', suite: 'quick')
-test('runs-green', find_program('runs/green'), args: [spacelike, '1-20'], protocol: 'tap', suite: 'slow')
-test('runs-green-all', find_program('runs/green'), args: [spacelike, '1-200'], protocol: 'tap', suite: 'full')
+test('runs-ordinary_faults', find_program('runs/ordinary_faults'), args: [spacelike, '1-20'], protocol: 'tap', suite: 'slow')
+test('runs-ordinary_faults-all', find_program('runs/ordinary_faults'), args: [spacelike, '1-200'], protocol: 'tap', suite: 'full')
+
+# Scenarios that are drawn from the schema.
+test('runs-green', find_program('runs/green'), args: [spacelike, '1-200', '--keys'], protocol: 'tap', suite: 'strict', priority: 10)
+test('command-sweep-drawn_requirements', find_program('command/sweep/drawn_requirements'), args: [spacelike, '1-100'], protocol: 'tap',
+  suite: 'strict', priority: 10)
+foreach name, seeds : {'runs/green': ['201-1100', '1101-2000'], 'command/sweep/drawn_requirements': ['101-550', '551-1000']}
+  foreach part : seeds
+    test('@0@-@1@'.format(name.replace('/', '-'), part), find_program(name), args: [spacelike, part], protocol: 'tap', suite: 'full')
+  endforeach
+endforeach
+
 foreach name : ['one_verdict', 'what_must_not_matter']
   test('runs-' + name, find_program('runs/unusual' / name), args: [spacelike, '30'], protocol: 'tap', suite: 'slow')
   test('runs-' + name + '-all', find_program('runs/unusual' / name), args: [spacelike, '500'], protocol: 'tap', suite: 'full')

@@ -1,0 +1,92 @@
+"""Judges drawn scenarios with relations, and shrinks each failure to a small file."""
+
+import json
+import os
+import re
+import sys
+import tempfile
+from pathlib import Path
+
+from generator.known_faults import KNOWN_FAULTS
+from generator.language import DATA
+from generator.relations import Judge
+from generator.scenarios import Generator, edited
+from support import tap
+
+TOGETHER = 100  # scenarios that are drawn at once
+# Without these, the scenario would still be valid, but its load would no longer be light.
+KEPT = re.compile(r"workloads?(\.\w+)?\.arrivals")
+
+
+def paths_in(value, path=()):
+    """Outer ones first, so that a large part can go at once."""
+    items = list(value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else ())
+    yield from ((*path, key) for key, _ in reversed(items))
+    for key, it in items:
+        yield from paths_in(it, (*path, key))
+
+
+class Trial:
+    """Works in a folder of its own. Files that the command line names are judged in place of drawn scenarios."""
+
+    def __init__(self):
+        self.files = [Path(it).resolve() for it in sys.argv[2:] if it.endswith(".json")]
+        self.seeds = range(0) if self.files else tap.seeds_named(sys.argv[2])
+        self.failures = Path(os.environ.get("MESON_BUILD_ROOT", ".")).resolve() / "generated-failures"
+        self.folder = tempfile.TemporaryDirectory()
+        os.chdir(self.folder.name)
+        self.generator = Generator()
+        self.judge = Judge(self.generator)
+
+    def draw(self, seeds, purpose_of, wanted=frozenset()):
+        for start in range(0, len(seeds), TOGETHER):
+            for seed, scenario in self.generator.draw({it: purpose_of(it) for it in seeds[start:start + TOGETHER]}, wanted).items():
+                yield from [(seed, scenario)] * (scenario is not None)
+
+    def shrink(self, scenario, relation, code):
+        tried = set()
+        while paths := [it for it in paths_in(scenario) if it not in tried and not KEPT.match(".".join(map(str, it)))]:
+            smaller = [edited(scenario, (it, None)) for it in paths]
+            for path, it, is_valid in zip(paths, smaller, self.generator.validity(smaller)):
+                if is_valid and code in dict(self.judge.alarms(relation, it)):
+                    scenario = it
+                    tried = {other for other in tried if not isinstance(path[-1], int) or other[:len(path) - 1] != path[:-1]}
+                    break
+                tried.add(path)
+        return scenario
+
+    def case(self, name, scenario, relations):
+        """A known fault makes it a skipped case."""
+        self.judge.outputs.clear()
+        known, problems, text = set(), [], json.dumps(scenario)
+        for relation in relations:
+            for code, details in self.judge.alarms(relation, scenario):
+                faults = {it for it, (_, alarm, marks) in KNOWN_FAULTS.items() if re.match(alarm, f"{code}: {details}") and re.search(marks, text)}
+                known |= faults
+                if not faults and not problems:
+                    small = scenario if self.files or "status -" in code else self.shrink(scenario, relation, code)  # a hang is too dear
+                    self.failures.mkdir(exist_ok=True)
+                    file = self.failures / (re.sub(r"\W+", "-", name) + ".json")
+                    file.write_text(json.dumps(small) + "\n")
+                    problems = [code, dict(self.judge.alarms(relation, small)).get(code, details), json.dumps(small), f"saved as {file}"]
+        if known and not problems:
+            tap.skip(name, "known fault: " + ", ".join(sorted(known)))
+        else:
+            tap.case(name, problems)
+
+    def check_files(self, relations):
+        for file in self.files:
+            self.case(file.stem, json.loads(file.read_text()), relations)
+
+    def check_known_faults(self, relations):
+        for name, (relation, alarm, marks) in KNOWN_FAULTS.items():
+            if relation in relations:
+                sample = json.loads((DATA / "known-faults" / f"{name}.json").read_text())
+                is_there = any(re.match(alarm, ": ".join(it)) for it in self.judge.alarms(relation, sample)) and re.search(marks, json.dumps(sample))
+                tap.case(f"the known fault {name} is still there", [] if is_there else ["it is gone: delete it from known_faults.py, and keep its sample as a test"])
+
+    def check_applied(self, least_shares):
+        """A relation whose preconditions are seldom met would pass for nothing."""
+        for relation, share in least_shares.items() if len(self.seeds) >= TOGETHER else ():
+            count = self.judge.applied[relation]
+            tap.case(f"the relation {relation} judged {count} of {len(self.seeds)} scenarios", [] if count >= share * len(self.seeds) else [f"expected {share:.0%}"])
