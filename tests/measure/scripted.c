@@ -1,8 +1,5 @@
 #include "tests/measure/scripted.h"
 
-#include "sim/measure/additions.h"
-#include "tests/support/core_alone.h"
-
 #include <assert.h>
 #include <check.h>
 #include <math.h>
@@ -414,10 +411,6 @@ void scripted_end(void) {
 }
 
 void scripted_expect(const char *name, const char *window, double wanted) {
-    const char *slash = strchr(name, '/');
-    if (metric_is_added(slash != NULL ? slash + 1 : name)) {
-        skip_in_core();
-    }
     double value;
     bool has_any = measures_value(scripted.measures, name, measures_find_window(scripted.measures, window), &value);
     ck_assert_msg(has_any == !isnan(wanted), "%s in %s has %s value", name, window, has_any ? "a" : "no");

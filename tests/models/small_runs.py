@@ -19,10 +19,6 @@ SPACELIKE = Path(sys.argv[1]).resolve()
 HOP, SYNC, OPERATIONS, KEYS = 1e-3, 1e-4, 10, 5
 
 
-class Lacking(Exception):
-    """The build lacks a model."""
-
-
 class Refused(Exception):
     """A scenario is invalid, or its run has crashed."""
 
@@ -48,8 +44,6 @@ def run(scenario, *options):
         json.dump(scenario, file)
         file.flush()
         done = spacelike("run", file.name, "--json", *options)
-    if "this build lacks" in done.stderr + done.stdout:
-        raise Lacking
     if done.returncode not in (0, 1, 3):
         raise Refused(f"status {done.returncode}: {done.stderr}")
     return json.loads(done.stdout)
@@ -87,11 +81,11 @@ def near(name, found, expected, within=1e-9):
     return [] if found is not None and abs(found - expected) <= within else [f"{name} is {found}, expected {expected}"]
 
 
-def case(title, problems):
-    """`problems` is a function, which may run into a model that the build lacks."""
+def case(title, problems, *models):
+    """`problems` is a function. It is only called if the build has the models."""
+    if not tap.has_models(title, *models):
+        return
     try:
         tap.case(title, problems())
-    except Lacking:
-        tap.skip(title, "the build lacks the model")
     except Refused as refusal:
         tap.case(title, str(refusal).splitlines())

@@ -39,44 +39,11 @@ static void report_failed_fixtures(SRunner *runner) {
     free(failures);
 }
 
-/* In a build of the core, a case is skipped if it ends with the error that the core lacks something. Check cannot skip
- * a case, so its log is rewritten. */
-static void run_in_core(SRunner *runner) {
-    FILE *log = tmpfile();
-    if (log == NULL) {
-        puts("Bail out! there is no room for a temporary file");
-        return;
-    }
-    char path[32];
-    snprintf(path, sizeof path, "/dev/fd/%d", fileno(log));
-    srunner_set_tap(runner, path);
-    srunner_run_all(runner, CK_SILENT);
-    char *line = NULL;
-    size_t size = 0;
-    while (getline(&line, &size, log) > 0) {
-        line[strcspn(line, "\n")] = '\0';
-        const bool is_refused = strstr(line, "the core has no ") != NULL || strstr(line, EXTENSIONS_REMEDY) != NULL;
-        if (strncmp(line, "not ok ", 7) == 0 && is_refused) {
-            printf("%s # SKIP it needs an extension\n", line + strlen("not "));
-        } else if (strncmp(line, "ok ", 3) == 0 || strncmp(line, "not ok ", 7) == 0 || strncmp(line, "1..", 3) == 0) {
-            puts(line);
-        } else {
-            printf("# %s\n", line); /* the rest of a message */
-        }
-    }
-    free(line);
-    fclose(log);
-}
-
 int main(void) {
     setenv("CK_TAP_LOG_FILE_NAME", "-", 0);
     setenv("CK_DEFAULT_TIMEOUT", "60", 0); /* generous, so that it only ends tests that hang */
     SRunner *runner = srunner_create(make_suite());
-    if (has_extensions) {
-        srunner_run_all(runner, CK_SILENT);
-    } else {
-        run_in_core(runner);
-    }
+    srunner_run_all(runner, CK_SILENT);
     report_failed_fixtures(runner);
     srunner_free(runner);
     return 0; /* TAP reports failures; another status would count as an error of the test program */

@@ -1,21 +1,32 @@
 """Prints TAP for tests written in Python: case() for each case, then finish()."""
 
-import contextlib
 import difflib
+import functools
 import json
 import os
-import subprocess
 import sys
 from pathlib import Path
 
 
+# The models that a build of the core has, and the products whose default model is none of them.
+CORE_MODELS = {"feed", "leader", "log", "memory", "paxos", "pubsub", "queue", "quorum", "raft"}
+EXTENSION_PRODUCTS = {"couchdb", "debezium", "elb", "envoy", "haproxy", "innodb", "leveldb", "memcached", "neo4j", "nginx", "redlock",
+                      "rocksdb", "serf", "snowflake", "stripe", "varnish", "vitess", "zookeeper"}
+
+
+@functools.cache
+def build_info(program, part):
+    """A part of what Meson says about the build of a program, such as "targets". None if the program is in no build folder."""
+    for folder in Path(program).resolve().parents:
+        path = folder / f"meson-info/intro-{part}.json"
+        if path.exists():
+            return json.loads(path.read_text())
+    return None
+
+
 def is_of_core(program):
     """Whether a program belongs to a build without extensions."""
-    for folder in Path(program).resolve().parents:
-        options = folder / "meson-info/intro-buildoptions.json"
-        if options.exists():
-            return any(option["name"] == "extensions" and not option["value"] for option in json.loads(options.read_text()))
-    return False
+    return any(option["name"] == "extensions" and not option["value"] for option in build_info(program, "buildoptions") or ())
 
 
 IS_CORE = len(sys.argv) > 1 and is_of_core(sys.argv[1])
@@ -24,12 +35,8 @@ _count = 0
 
 
 def case(name, problems):
-    """Reports one case. It passes if the list of problems is empty; otherwise the problems are printed. In a build of the
-    core, it is skipped if a problem quotes the error that the core lacks something."""
+    """Reports one case. It passes if the list of problems is empty; otherwise the problems are printed."""
     global _count
-    if problems and is_refused(problems):
-        skip(name, "it needs an extension")
-        return
     _count += 1
     print(f"{'not ok' if problems else 'ok'} {_count} - {name}")
     for problem in problems[:50]:
@@ -49,11 +56,6 @@ def skip(name, reason):
     print(f"ok {_count} - {name} # SKIP {reason}")
 
 
-def is_refused(said):
-    """Whether the program is the core, and said that it lacks an extension."""
-    return IS_CORE and "the core has no " in str(said)
-
-
 def has_extensions(name):
     """A condition for cases that need an extension. In a build of the core, it reports them as one skipped case."""
     if IS_CORE:
@@ -61,15 +63,19 @@ def has_extensions(name):
     return not IS_CORE
 
 
-@contextlib.contextmanager
-def unless_refused(name):
-    """Skips the rest of a block if an assertion, such as that of program.result, quotes a refusal of the core."""
-    try:
-        yield
-    except AssertionError as error:
-        if not is_refused(error):
-            raise
-        skip(name, "it needs an extension")
+def has_models(name, *models):
+    """A condition for cases that run these models. If the build lacks one, it reports them as one skipped case."""
+    if not CORE_MODELS.issuperset(models) and not has_extensions(name):
+        return False
+    if "libraft" in models and lacks_libraft(sys.argv[1]):
+        skip(name, "it needs the library libraft")
+        return False
+    return True
+
+
+def has_product(name, product):
+    """The same for cases that run a product with its default model."""
+    return product not in EXTENSION_PRODUCTS or has_extensions(name)
 
 
 def end_in_core(name):
@@ -79,12 +85,12 @@ def end_in_core(name):
         sys.exit()
 
 
-def case_of_all_sources(name, problems):
-    """A case about the repository that cannot hold if the folders named ext have been deleted."""
-    if problems and not (Path(__file__).resolve().parents[2] / "sim/ext").exists():
+def has_all_sources(name):
+    """A condition for a case that reads the folders named ext. If they have been deleted, it reports the case as skipped."""
+    is_whole = (Path(__file__).resolve().parents[2] / "sim/ext").exists()
+    if not is_whole:
         skip(name, "the folders named ext are missing")
-    else:
-        case(name, problems)
+    return is_whole
 
 
 def finish():
@@ -135,14 +141,26 @@ def rounds_and_seed(usual):
 
 
 def lacks_libraft(program):
-    """Whether the program was built without the optional library libraft."""
-    scenario = Path(__file__).resolve().parents[1] / "data/libraft/late-answer.json"
-    return "lacks the library" in subprocess.run([program, "validate", scenario], capture_output=True, text=True, check=False).stderr
+    """Whether the program was built without the optional library libraft. Meson does not list it among the dependencies."""
+    targets = build_info(program, "targets")
+    return targets is not None and not any(source.endswith("models/ext/libraft/library.c") for target in targets
+                                           for part in target["target_sources"] for source in part.get("sources", ()))
+
+
+def lacks_dependency(program, *names):
+    """Whether the build of the program did not find, or did not look for, one of these libraries."""
+    found = build_info(program, "dependencies")
+    return found is not None and not {it["name"] for it in found}.issuperset(names)
 
 
 def lacks_window(program):
     """Whether the program was built without the optional library SDL2."""
-    return "without SDL2" in subprocess.run([program, "view", "no such file.json"], capture_output=True, text=True, check=False).stderr
+    return lacks_dependency(program, "sdl2")
+
+
+def lacks_images(program):
+    """Whether the program was built without libarchive or Nettle, which container images need."""
+    return lacks_dependency(program, "libarchive", "nettle")
 
 
 def is_sanitized(program):

@@ -140,5 +140,7 @@ def obstacle():
     """Why no image runs here; None if they do."""
     if not busybox():
         return "needs busybox-static"
+    if tap.lacks_images(program.PATH):
+        return "needs libarchive and Nettle"
     output = Lab([busybox()]).once(command="true").output
-    return next((reason for reason in ("lacks the library", "need user namespaces", "programs cannot run here", "set TMPDIR") if reason in output), None)
+    return next((reason for reason in ("need user namespaces", "programs cannot run here", "set TMPDIR") if reason in output), None)

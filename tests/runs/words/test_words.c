@@ -3,7 +3,6 @@
 #include "sim/run/words/check_words.h"
 #include "sim/run/words/metric_words.h"
 #include "tests/support/check_main.h"
-#include "tests/support/core_alone.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -84,13 +83,13 @@ START_TEST(no_metric_shows_its_name) {
     }
     free((void *)names);
     expect(metric_label_words("cache.stampede.max"), "largest stampede");
-    skip_in_core();
-    expect(metric_label_words("stats.clicks/backlog.max"), "greatest backlog in stats.clicks");
+    if (has_extensions) {
+        expect(metric_label_words("stats.clicks/backlog.max"), "greatest backlog in stats.clicks");
+    }
 }
 END_TEST
 
 START_TEST(a_result_takes_the_place_of_the_bound) {
-    skip_in_core(); /* which has no endpoints */
     struct expectation goal = {.kind = EXPECT_METRIC, .subject = "resolve.latency.p99", .has_high = true, .high = 0.02};
     expect(metric_goal_words(&goal), "99% of the resolve requests take at most 20 ms");
     expect(metric_result_words(&goal, 0.031, "31 ms"), "1% of the resolve requests take over 31 ms");
@@ -112,7 +111,9 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, every_check_has_words_for_met_and_missed);
     tcase_add_test(tests, the_author_s_noun_gets_the_number);
     tcase_add_test(tests, no_metric_shows_its_name);
-    tcase_add_test(tests, a_result_takes_the_place_of_the_bound);
+    if (has_extensions) { /* endpoints are an extension */
+        tcase_add_test(tests, a_result_takes_the_place_of_the_bound);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

@@ -5,7 +5,6 @@
  * first boundary of each model is tried. CLAIMS_MODEL selects a single model, CLAIMS_PART=2/8 the second of every
  * eight, and CK_RUN_CASE one of "claims", "designs", "boundaries" and "beyond". */
 #include "tests/support/check_main.h"
-#include "tests/support/core_alone.h"
 
 #include "models/registry.h"
 #include "sim/search/hunt/hunt.h"
@@ -155,9 +154,6 @@ END_TEST
 START_TEST(a_model_is_not_accused_with_other_promises) {
     const struct design *design = &designs[_i];
     const struct model *model = model_of(design);
-    if (model == NULL) {
-        skip_in_core();
-    }
     ck_assert_ptr_nonnull(model);
     const struct hunt_result *result = hunt((struct swarm_options){.model = model}, design, 1, seeds() / 2);
     expect_no_accusation(model, result);
@@ -241,7 +237,7 @@ static bool is_own_model_tried(size_t index) {
 
 static bool is_design_tried(size_t index) {
     const struct model *model = model_of(&designs[index]);
-    return model == NULL || is_tried(model);
+    return model != NULL ? is_tried(model) : has_extensions; /* with extensions, an unknown model fails the case */
 }
 
 static bool has_boundaries(size_t index) {

@@ -2,7 +2,6 @@
  * four regions is run, for ten random sets of goals; otherwise a sample of them, for two. TEST_GOALS picks other sets.
  */
 #include "sim/study/choice/search.h"
-#include "tests/support/core_alone.h"
 
 #include "models/registry.h"
 #include "sim/base/draw.h"
@@ -189,7 +188,6 @@ START_TEST(no_candidate_refutes_the_search) {
     struct search_problem *all = open_problem(every.bytes, 0);
     struct measured *measured = memory_new(all->candidate_count, sizeof *measured);
     /* With a leader, 3 and 5 nodes have 4 * C(5, 2) and 4 * C(7, 4) placements; without, C(6, 3) and C(8, 5). */
-    skip_in_core(); /* which has fewer candidates */
     ck_assert_uint_eq(all->candidate_count, 40 * (7 + 9 + 7) + 140 * (7 + 12 + 7) + 20 * (1 + 11) + 56 * (1 + 29));
     for (uint32_t i = 0; i < all->candidate_count; i += stride) {
         measured[i] = measure(all, &all->candidates[i]);
@@ -326,7 +324,9 @@ END_TEST
 static Suite *make_suite(void) {
     Suite *suite = suite_create("search for designs");
     TCase *cases = tcase_create("search");
-    tcase_add_test(cases, no_candidate_refutes_the_search);
+    if (has_extensions) { /* the core has fewer candidates */
+        tcase_add_test(cases, no_candidate_refutes_the_search);
+    }
     suite_add_tcase(suite, cases);
     cases = tcase_create("clouds");
     tcase_add_test(cases, in_seven_regions_no_good_or_random_candidate_beats_the_winner_by_8_percent);

@@ -1,6 +1,5 @@
 /* The panel that builds a system, and the files of the window. */
 #include "sim/format/output.h"
-#include "tests/support/core_alone.h"
 #include "tests/viz/window/user.h"
 
 #include <check.h>
@@ -260,12 +259,9 @@ START_TEST(a_picture_has_the_tab_without_the_panel_and_the_buttons) {
 END_TEST
 
 START_TEST(opening_a_file_keeps_its_trace) {
-    static const char *const names[] = {"new/designs.jsonc", "raft/five-regions.json", "new/web-shop.jsonc",
+    static const char *const names[] = {"raft/five-regions.json", "new/designs.jsonc", "new/web-shop.jsonc",
                                         "station/md1.json"};
     const struct phrase path = phrase_of("%s/../scenarios/%s", getenv("TEST_ROOT"), names[_i]);
-    if (strncmp(names[_i], "raft/", strlen("raft/")) != 0) {
-        skip_in_core();
-    }
     open_text(commented);
     player_drop_file(user->player, path.text);
     user_work(user);
@@ -329,7 +325,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, nothing_is_overwritten_or_discarded_without_asking);
     tcase_add_loop_test(tests, save_as_obeys_the_ending, 0, 4);
     tcase_add_test(tests, a_picture_has_the_tab_without_the_panel_and_the_buttons);
-    tcase_add_loop_test(tests, opening_a_file_keeps_its_trace, 0, 4);
+    tcase_add_loop_test(tests, opening_a_file_keeps_its_trace, 0, has_extensions ? 4 : 1);
     tcase_add_loop_test(tests, options_of_the_command_keep_the_comments, 0, 3);
     tcase_add_test(tests, a_long_run_takes_input_and_can_be_stopped);
     suite_add_tcase(suite, tests);

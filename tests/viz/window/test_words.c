@@ -2,7 +2,6 @@
 #include "models/registry.h"
 #include "sim/format/json.h"
 #include "sim/run/words/answer.h"
-#include "tests/support/core_alone.h"
 #include "tests/viz/made_facts.h"
 #include "viz/charts/charts.h"
 #include "viz/charts/timeline/ribbon.h"
@@ -89,10 +88,9 @@ static const char *member(const cJSON *object, const char *key) {
     return cJSON_GetStringValue(json_get(object, key));
 }
 
-/* What the page gets. Free it with cJSON_Delete. */
+/* What the page gets, in a build with extensions. Free it with cJSON_Delete. */
 static cJSON *page_board(void) {
     struct text text = {0};
-    skip_in_core();
 #ifndef CORE_ALONE
     const struct board board = board_of(loaded()->run, loaded()->facts, &loaded()->readings);
     board_put_run(&board, NULL, NULL, &(struct json_writer){.out = &text});
@@ -374,18 +372,24 @@ static Suite *make_suite(void) {
     TCase *tests = tcase_create("words");
     tcase_set_timeout(tests, 120);
     tcase_add_checked_fixture(tests, NULL, tear_down);
-    tcase_add_test(tests, verdict_goals_and_products_are_those_of_the_page);
-    tcase_add_test(tests, a_crash_that_clients_do_not_notice_shows_as_a_backlog);
-    tcase_add_test(tests, a_finding_decides_the_verdict_of_the_window_and_the_page);
+    if (has_extensions) {
+        tcase_add_test(tests, verdict_goals_and_products_are_those_of_the_page);
+        tcase_add_test(tests, a_crash_that_clients_do_not_notice_shows_as_a_backlog);
+        tcase_add_test(tests, a_finding_decides_the_verdict_of_the_window_and_the_page);
+    }
     tcase_add_test(tests, it_ends_while_there_is_load_and_plays_again_from_the_opening);
     tcase_add_test(tests, it_ends_on_the_violation);
     tcase_add_test(tests, a_duel_needs_no_leader_and_ends_during_a_request);
     tcase_add_test(tests, a_long_story_has_its_beginning_and_its_end);
     tcase_add_test(tests, a_part_of_a_page_repeats_nothing_that_the_page_shows);
-    tcase_add_test(tests, each_side_shows_what_it_serves_and_what_is_stale);
+    if (has_extensions) {
+        tcase_add_test(tests, each_side_shows_what_it_serves_and_what_is_stale);
+    }
     tcase_add_test(tests, a_leader_that_is_cut_off_serves_nothing);
     tcase_add_test(tests, many_sides_share_two_rows);
-    tcase_add_test(tests, a_partition_into_three_groups_cuts_off_two_and_its_stale_reads_are_told);
+    if (has_extensions) {
+        tcase_add_test(tests, a_partition_into_three_groups_cuts_off_two_and_its_stale_reads_are_told);
+    }
     tcase_add_test(tests, a_short_gap_between_operations_is_no_outage);
     suite_add_tcase(suite, tests);
     return suite;
