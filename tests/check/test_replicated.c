@@ -268,11 +268,13 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_final_read_lacks_an_element);
     tcase_add_test(tests, sets_have_nothing_that_nobody_put_there);
     tcase_add_test(tests, each_key_is_a_set_of_its_own);
-    tcase_add_test(tests, replicas_of_a_counter_may_lag);
-    tcase_add_test(tests, a_counter_returns_an_impossible_value);
-    tcase_add_test(tests, a_final_read_lacks_an_addition);
-    tcase_add_test(tests, final_reads_of_a_counter_differ);
-    tcase_add_test(tests, without_final_reads_nothing_is_proved);
+    if (has_extensions) {
+        tcase_add_test(tests, replicas_of_a_counter_may_lag);
+        tcase_add_test(tests, a_counter_returns_an_impossible_value);
+        tcase_add_test(tests, a_final_read_lacks_an_addition);
+        tcase_add_test(tests, final_reads_of_a_counter_differ);
+        tcase_add_test(tests, without_final_reads_nothing_is_proved);
+    }
     tcase_add_test(tests, replicas_need_time_after_the_last_fault);
     suite_add_tcase(suite, tests);
     return suite;

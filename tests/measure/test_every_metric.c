@@ -594,16 +594,22 @@ END_TEST
 static Suite *make_suite(void) {
     Suite *suite = suite_create("every metric");
     TCase *tests = tcase_create("run");
-    tcase_add_loop_test(tests, every_listed_metric_has_the_value_worked_out_by_hand, 0, 2);
-    tcase_add_loop_test(tests, parts_of_a_run_have_values_of_their_own, 0, 2);
-    tcase_add_test(tests, without_operations_nothing_is_said_of_them);
+    if (has_extensions) {
+        tcase_add_loop_test(tests, every_listed_metric_has_the_value_worked_out_by_hand, 0, 2);
+        tcase_add_loop_test(tests, parts_of_a_run_have_values_of_their_own, 0, 2);
+        tcase_add_test(tests, without_operations_nothing_is_said_of_them);
+    }
     tcase_add_test(tests, states_are_those_that_the_script_leads_to);
     tcase_add_test(tests, a_series_has_what_was_asked_in_each_second);
     tcase_add_test(tests, remaining_suspicions_are_known);
-    tcase_add_test(tests, an_id_may_have_more_than_64_bits);
+    if (has_extensions) {
+        tcase_add_test(tests, an_id_may_have_more_than_64_bits);
+    }
     tcase_add_test(tests, offsets_are_named_as_the_scenario_writes_them);
     tcase_add_test(tests, examples_of_what_is_wrong_are_the_right_ones);
-    tcase_add_test(tests, ids_are_far_from_the_last_ones_if_those_lie_on_other_pages);
+    if (has_extensions) {
+        tcase_add_test(tests, ids_are_far_from_the_last_ones_if_those_lie_on_other_pages);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

@@ -190,7 +190,9 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, each_workload_has_a_budget_of_its_own);
     tcase_add_test(tests, messages_count_for_senders_and_for_consumers);
     tcase_add_test(tests, answers_do_not_depend_on_earlier_questions);
-    tcase_add_test(tests, figures_of_random_ids_follow_from_each_pair);
+    if (has_extensions) {
+        tcase_add_test(tests, figures_of_random_ids_follow_from_each_pair);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

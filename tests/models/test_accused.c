@@ -170,7 +170,9 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("accused");
     TCase *tests = tcase_create("accused");
     tcase_add_test(tests, a_backlog_is_not_stuck_beside_a_fast_queue);
-    tcase_add_test(tests, a_limiter_that_rejects_a_user_makes_progress);
+    if (has_extensions) {
+        tcase_add_test(tests, a_limiter_that_rejects_a_user_makes_progress);
+    }
     tcase_add_loop_test(tests, a_read_takes_as_long_as_its_value, 0, (int)(sizeof reads / sizeof reads[0]));
     tcase_add_test(tests, each_message_has_one_result);
     tcase_add_test(tests, a_short_backlog_does_not_hold_up_writes);

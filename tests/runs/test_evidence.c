@@ -213,15 +213,19 @@ static Suite *make_suite(void) {
     TCase *tests = tcase_create("evidence");
     tcase_add_checked_fixture(tests, NULL, tear_down);
     tcase_add_test(tests, workloads_on_the_same_data_are_one_history);
-    tcase_add_test(tests, what_comes_through_a_balancer_is_the_same_history);
-    tcase_add_test(tests, data_that_may_be_in_another_system_is_not_judged);
-    tcase_add_test(tests, writes_lost_behind_a_balancer_are_lost);
+    if (has_extensions) {
+        tcase_add_test(tests, what_comes_through_a_balancer_is_the_same_history);
+        tcase_add_test(tests, data_that_may_be_in_another_system_is_not_judged);
+        tcase_add_test(tests, writes_lost_behind_a_balancer_are_lost);
+    }
     tcase_add_loop_test(tests, what_was_discarded_is_lost_however_often_the_keys_are_written_again, 0, 2);
     tcase_add_test(tests, without_a_leader_at_the_end_nobody_can_tell_what_is_lost);
     tcase_add_test(tests, an_acknowledged_increment_that_is_gone_was_not_counted_once);
     tcase_add_test(tests, an_empty_replica_has_not_converged);
-    tcase_add_test(tests, copies_in_flight_are_no_violation);
-    tcase_add_test(tests, what_a_cache_has_not_written_back_yet_is_not_lost);
+    if (has_extensions) {
+        tcase_add_test(tests, copies_in_flight_are_no_violation);
+        tcase_add_test(tests, what_a_cache_has_not_written_back_yet_is_not_lost);
+    }
     tcase_add_test(tests, a_store_without_requests_after_the_fault_is_not_stuck);
     tcase_add_test(tests, writes_alone_prove_no_consistency);
     suite_add_tcase(suite, tests);

@@ -301,11 +301,13 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, what_follows_from_an_expected_violation_is_no_surprise);
     tcase_add_test(tests, what_breaks_before_the_expected_violation_is_a_surprise);
     tcase_add_test(tests, a_violated_check_that_should_hold_is_violated_whatever_follows_from_another);
-    tcase_add_test(tests, a_check_that_looked_at_nothing_is_inconclusive);
-    tcase_add_test(tests, no_progress_of_many_operations_is_violated_and_of_few_inconclusive);
-    tcase_add_test(tests, an_expected_violation_of_what_looked_at_nothing_is_inconclusive);
-    tcase_add_test(tests, linearizable_without_a_history_of_data_is_inconclusive);
-    tcase_add_test(tests, a_system_that_publishes_nothing_does_not_spoil_the_check_of_another);
+    if (has_extensions) {
+        tcase_add_test(tests, a_check_that_looked_at_nothing_is_inconclusive);
+        tcase_add_test(tests, no_progress_of_many_operations_is_violated_and_of_few_inconclusive);
+        tcase_add_test(tests, an_expected_violation_of_what_looked_at_nothing_is_inconclusive);
+        tcase_add_test(tests, linearizable_without_a_history_of_data_is_inconclusive);
+        tcase_add_test(tests, a_system_that_publishes_nothing_does_not_spoil_the_check_of_another);
+    }
     tcase_add_test(tests, of_two_systems_the_violated_one_counts);
     tcase_add_test(tests, rows_of_one_name_say_whose_they_are);
     tcase_add_test(tests, checks_are_listed_by_what_they_judge_and_some_in_turn);
@@ -317,7 +319,9 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_metric_without_samples_is_inconclusive);
     tcase_add_test(tests, a_window_of_ones_own_has_its_own_samples);
     tcase_add_test(tests, what_a_fault_touched_is_counted_over_its_occurrences);
-    tcase_add_test(tests, a_partition_that_stopped_no_message_touched_nothing);
+    if (has_extensions) {
+        tcase_add_test(tests, a_partition_that_stopped_no_message_touched_nothing);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

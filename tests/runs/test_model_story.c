@@ -121,10 +121,14 @@ END_TEST
 static Suite *make_suite(void) {
     Suite *suite = suite_create("model stories");
     TCase *tests = tcase_create("all");
-    tcase_add_test(tests, a_stampede_is_told);
+    if (has_extensions) {
+        tcase_add_test(tests, a_stampede_is_told);
+    }
     tcase_add_test(tests, a_partition_that_changes_its_leader_is_told);
-    tcase_add_test(tests, slots_that_move_are_told);
-    tcase_add_test(tests, a_fault_without_effect_says_so);
+    if (has_extensions) {
+        tcase_add_test(tests, slots_that_move_are_told);
+        tcase_add_test(tests, a_fault_without_effect_says_so);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

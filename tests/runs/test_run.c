@@ -542,12 +542,18 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("run");
     TCase *tests = tcase_create("run");
     tcase_set_timeout(tests, 60);
-    tcase_add_test(tests, an_operation_takes_exactly_what_its_parts_take);
+    if (has_extensions) {
+        tcase_add_test(tests, an_operation_takes_exactly_what_its_parts_take);
+    }
     tcase_add_test(tests, a_write_of_raft_takes_two_round_trips_and_one_sync);
-    tcase_add_test(tests, a_majority_is_up_except_when_half_of_the_nodes_are_down);
+    if (has_extensions) {
+        tcase_add_test(tests, a_majority_is_up_except_when_half_of_the_nodes_are_down);
+    }
     tcase_add_test(tests, a_run_may_be_stepped_and_stays_the_same);
     tcase_add_test(tests, two_runs_side_by_side_are_what_they_are_alone);
-    tcase_add_test(tests, the_progress_function_may_stop_a_run);
+    if (has_extensions) {
+        tcase_add_test(tests, the_progress_function_may_stop_a_run);
+    }
     tcase_add_test(tests, a_run_of_any_size_notes_messages_for_progress);
     tcase_add_test(tests, raft_is_deterministic);
     tcase_add_test(tests, a_pure_toy_is_deterministic);

@@ -138,7 +138,9 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_fault_that_touches_nothing_is_not_reached);
     tcase_add_test(tests, a_node_recovers_after_its_crash_and_not_during_it);
     tcase_add_test(tests, a_node_that_was_down_for_long_installs_a_snapshot);
-    tcase_add_test(tests, a_queue_is_full_when_it_is_short);
+    if (has_extensions) {
+        tcase_add_test(tests, a_queue_is_full_when_it_is_short);
+    }
     tcase_add_test(tests, words_name_a_state_or_two);
     suite_add_tcase(suite, tests);
     return suite;

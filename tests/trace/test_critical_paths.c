@@ -236,12 +236,16 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("ways");
     TCase *tests = tcase_create("ways");
     tcase_set_timeout(tests, 100);
-    tcase_add_test(tests, in_a_queue_the_parts_are_what_the_recursion_says);
+    if (has_extensions) {
+        tcase_add_test(tests, in_a_queue_the_parts_are_what_the_recursion_says);
+    }
     tcase_add_test(tests, a_lone_write_to_raft_takes_four_messages_and_a_sync);
-    tcase_add_test(tests, a_full_pool_is_waited_for_and_calls_of_others_are_not_ones_own);
-    tcase_add_loop_test(tests, no_critical_path_has_a_gap_whatever_the_faults, 0, STORMS);
-    tcase_add_loop_test(tests, recording_leaves_the_trace_as_it_is, 0, STORMS);
-    tcase_add_test(tests, wishes_choose_and_bad_ones_are_told);
+    if (has_extensions) {
+        tcase_add_test(tests, a_full_pool_is_waited_for_and_calls_of_others_are_not_ones_own);
+        tcase_add_loop_test(tests, no_critical_path_has_a_gap_whatever_the_faults, 0, STORMS);
+        tcase_add_loop_test(tests, recording_leaves_the_trace_as_it_is, 0, STORMS);
+        tcase_add_test(tests, wishes_choose_and_bad_ones_are_told);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

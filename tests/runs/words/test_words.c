@@ -110,7 +110,9 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_long_text_ends_after_a_whole_word);
     tcase_add_test(tests, every_check_has_words_for_met_and_missed);
     tcase_add_test(tests, the_author_s_noun_gets_the_number);
-    tcase_add_test(tests, no_metric_shows_its_name);
+    if (has_extensions) {
+        tcase_add_test(tests, no_metric_shows_its_name);
+    }
     if (has_extensions) { /* endpoints are an extension */
         tcase_add_test(tests, a_result_takes_the_place_of_the_bound);
     }

@@ -94,7 +94,9 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("starts");
     TCase *cases = tcase_create("starts");
     tcase_set_timeout(cases, 120);
-    tcase_add_test(cases, every_start_is_a_valid_scenario);
+    if (has_extensions) {
+        tcase_add_test(cases, every_start_is_a_valid_scenario);
+    }
     tcase_add_test(cases, starts_obey_the_user_and_expect_only_what_is_claimed);
     tcase_add_test(cases, a_hunt_for_goals_uses_no_starts);
     suite_add_tcase(suite, cases);

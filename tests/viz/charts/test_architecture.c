@@ -227,11 +227,13 @@ END_TEST
 static Suite *make_suite(void) {
     Suite *suite = suite_create("architecture");
     TCase *tests = tcase_create("architecture");
-    tcase_add_test(tests, calls_are_counted_between_clients_and_systems);
-    tcase_add_test(tests, requests_that_are_stuck_do_not_count_as_successes);
-    tcase_add_test(tests, trouble_begins_at_the_last_system_whose_callers_wait);
-    tcase_add_test(tests, a_saturated_caller_is_the_cause_and_not_whom_it_asks);
-    tcase_add_test(tests, the_load_of_a_system_behind_another_is_shown);
+    if (has_extensions) {
+        tcase_add_test(tests, calls_are_counted_between_clients_and_systems);
+        tcase_add_test(tests, requests_that_are_stuck_do_not_count_as_successes);
+        tcase_add_test(tests, trouble_begins_at_the_last_system_whose_callers_wait);
+        tcase_add_test(tests, a_saturated_caller_is_the_cause_and_not_whom_it_asks);
+        tcase_add_test(tests, the_load_of_a_system_behind_another_is_shown);
+    }
     tcase_add_test(tests, calls_lead_to_the_right_and_past_the_boxes_between);
     tcase_add_test(tests, boxes_say_what_is_answered_and_lines_what_fails);
     tcase_add_test(tests, a_circle_of_calls_has_an_end);

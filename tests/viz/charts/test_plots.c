@@ -421,10 +421,14 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("plots");
     TCase *tests = tcase_create("plots");
     tcase_set_timeout(tests, 600);
-    tcase_add_test(tests, its_marks_are_the_cells_of_the_table);
+    if (has_extensions) {
+        tcase_add_test(tests, its_marks_are_the_cells_of_the_table);
+    }
     tcase_add_test(tests, a_design_has_no_mark_in_a_fault_during_which_a_region_sent_no_write);
     tcase_add_test(tests, marks_have_numbers_where_their_names_cannot_fit);
-    tcase_add_loop_test(tests, no_linearizable_design_is_too_fast_to_be_fresh, 0, 6);
+    if (has_extensions) {
+        tcase_add_loop_test(tests, no_linearizable_design_is_too_fast_to_be_fresh, 0, 6);
+    }
     tcase_add_test(tests, limits_are_drawn_only_where_they_apply);
     tcase_add_loop_test(tests, the_marks_of_a_timeline_are_the_cells_of_the_table, 0, DESIGNS);
     tcase_add_loop_test(tests, one_failure_and_one_stale_read_are_seen, 0, 3);

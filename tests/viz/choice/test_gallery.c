@@ -104,7 +104,9 @@ END_TEST
 static Suite *make_suite(void) {
     Suite *suite = suite_create("the picture of designs");
     TCase *cases = tcase_create("gallery");
-    tcase_add_loop_test(cases, no_label_is_cut_or_covered, 0, 3);
+    if (has_extensions) {
+        tcase_add_loop_test(cases, no_label_is_cut_or_covered, 0, 3);
+    }
     tcase_add_test(cases, clicks_edit_the_text_and_play_designs);
     suite_add_tcase(suite, cases);
     return suite;

@@ -200,7 +200,9 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_step_back_undoes_a_step);
     tcase_add_test(tests, before_the_first_event_there_is_none);
     tcase_add_test(tests, checkpoints_are_taken_on_the_way_and_are_bounded);
-    tcase_add_test(tests, a_large_run_has_fewer_checkpoints_and_the_same_past);
+    if (has_extensions) {
+        tcase_add_test(tests, a_large_run_has_fewer_checkpoints_and_the_same_past);
+    }
     tcase_add_test(tests, other_nodes_are_called_by_their_names);
     tcase_add_test(tests, states_and_walls_fade_in_120_milliseconds);
     suite_add_tcase(suite, tests);

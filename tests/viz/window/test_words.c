@@ -376,11 +376,13 @@ static Suite *make_suite(void) {
         tcase_add_test(tests, verdict_goals_and_products_are_those_of_the_page);
         tcase_add_test(tests, a_crash_that_clients_do_not_notice_shows_as_a_backlog);
         tcase_add_test(tests, a_finding_decides_the_verdict_of_the_window_and_the_page);
+        tcase_add_test(tests, it_ends_while_there_is_load_and_plays_again_from_the_opening);
     }
-    tcase_add_test(tests, it_ends_while_there_is_load_and_plays_again_from_the_opening);
     tcase_add_test(tests, it_ends_on_the_violation);
     tcase_add_test(tests, a_duel_needs_no_leader_and_ends_during_a_request);
-    tcase_add_test(tests, a_long_story_has_its_beginning_and_its_end);
+    if (has_extensions) {
+        tcase_add_test(tests, a_long_story_has_its_beginning_and_its_end);
+    }
     tcase_add_test(tests, a_part_of_a_page_repeats_nothing_that_the_page_shows);
     if (has_extensions) {
         tcase_add_test(tests, each_side_shows_what_it_serves_and_what_is_stale);
