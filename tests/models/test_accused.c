@@ -173,10 +173,11 @@ static Suite *make_suite(void) {
     if (has_extensions) {
         tcase_add_test(tests, a_limiter_that_rejects_a_user_makes_progress);
     }
-    tcase_add_loop_test(tests, a_read_takes_as_long_as_its_value, 0, (int)(sizeof reads / sizeof reads[0]));
+    /* The first two rows of `reads` and the last two of `broken` have models of extensions. */
+    tcase_add_loop_test(tests, a_read_takes_as_long_as_its_value, has_extensions ? 0 : 2, (int)(sizeof reads / sizeof reads[0]));
     tcase_add_test(tests, each_message_has_one_result);
     tcase_add_test(tests, a_short_backlog_does_not_hold_up_writes);
-    tcase_add_loop_test(tests, what_never_arrives_is_noticed, 0, (int)(sizeof broken / sizeof broken[0]));
+    tcase_add_loop_test(tests, what_never_arrives_is_noticed, 0, has_extensions ? (int)(sizeof broken / sizeof broken[0]) : 2);
     tcase_add_test(tests, dead_letters_may_wait);
     tcase_add_loop_test(tests, a_deaf_candidate_does_not_hold_up_the_others, 1, 4);
     suite_add_tcase(suite, tests);

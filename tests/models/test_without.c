@@ -41,7 +41,9 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("without");
     TCase *tests = tcase_create("without");
     tcase_set_timeout(tests, 60);
-    tcase_add_loop_test(tests, a_page_does_without, 0, sizeof cases / sizeof cases[0]);
+    if (has_extensions) {
+        tcase_add_loop_test(tests, a_page_does_without, 0, sizeof cases / sizeof cases[0]);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

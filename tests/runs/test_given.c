@@ -98,9 +98,11 @@ END_TEST
 
 static Suite *make_suite(void) {
     TCase *tests = tcase_create("given");
-    tcase_add_loop_test(tests, ids_are_told_by_order_gaps_size_and_neighbours, 0, 5);
-    tcase_add_test(tests, a_limit_that_holds_in_any_stretch_is_not_accused);
-    tcase_add_test(tests, windows_of_the_clock_let_in_up_to_twice_as_many);
+    if (has_extensions) {
+        tcase_add_loop_test(tests, ids_are_told_by_order_gaps_size_and_neighbours, 0, 5);
+        tcase_add_test(tests, a_limit_that_holds_in_any_stretch_is_not_accused);
+        tcase_add_test(tests, windows_of_the_clock_let_in_up_to_twice_as_many);
+    }
     Suite *suite = suite_create("ids and limits");
     suite_add_tcase(suite, tests);
     return suite;

@@ -165,7 +165,7 @@ static uint32_t records_of(const char *model, const char *faults) {
 
 /* 4,000 writes and 97 restarts, each of which would publish up to 4,000 entries twice. */
 START_TEST(restarts_of_a_replicated_log_take_no_more_than_what_they_do) {
-    static const char *const models[] = {"raft", "chain", "leader", "paxos", "zab"};
+    static const char *const models[] = {"raft", "leader", "paxos", "chain", "zab"}; /* the core has the first three */
     const char *faults = ", 'faults': [{'crash': 'store/3', 'at': '5s', 'every': '2s', 'for': '500ms'}]";
     uint32_t plain = records_of(models[_i], ""), restarted = records_of(models[_i], faults);
     ck_assert_msg(restarted < plain + plain / 4, "%s: found %u records, expected %u", models[_i], restarted, plain);
@@ -182,7 +182,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tcase, entries_that_are_appended_committed_and_applied_in_turn_take_a_few_records);
     tcase_add_test(tcase, whatever_is_published_is_read_as_it_was);
     tcase_add_test(tcase, equal_samples_of_an_instant_are_one_record);
-    tcase_add_loop_test(tcase, restarts_of_a_replicated_log_take_no_more_than_what_they_do, 0, 5);
+    tcase_add_loop_test(tcase, restarts_of_a_replicated_log_take_no_more_than_what_they_do, 0, has_extensions ? 5 : 3);
     suite_add_tcase(suite, tcase);
     return suite;
 }

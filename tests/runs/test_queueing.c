@@ -128,9 +128,11 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("queueing");
     TCase *tests = tcase_create("queueing");
     tcase_set_timeout(tests, 100);
-    tcase_add_loop_test(tests, a_station_agrees_with_its_formula, 0, sizeof stations / sizeof stations[0]);
-    tcase_add_loop_test(tests, every_queue_obeys_littles_law, 0, sizeof queues / sizeof queues[0]);
-    tcase_add_test(tests, a_queue_that_is_measured_wrongly_is_found_and_one_that_nothing_waits_in_is_not_judged);
+    if (has_extensions) {
+        tcase_add_loop_test(tests, a_station_agrees_with_its_formula, 0, sizeof stations / sizeof stations[0]);
+        tcase_add_loop_test(tests, every_queue_obeys_littles_law, 0, sizeof queues / sizeof queues[0]);
+        tcase_add_test(tests, a_queue_that_is_measured_wrongly_is_found_and_one_that_nothing_waits_in_is_not_judged);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

@@ -157,12 +157,14 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("retry storms");
     TCase *tests = tcase_create("retry storms");
     tcase_add_checked_fixture(tests, NULL, tear_down);
-    tcase_add_test(tests, retries_keep_a_database_overloaded);
-    tcase_add_loop_test(tests, retries_are_not_blamed_for_other_loads, 0, sizeof others / sizeof others[0]);
-    tcase_add_test(tests, a_peak_of_the_load_is_a_cause_too);
-    tcase_add_test(tests, the_loads_of_a_shop_follow_from_its_numbers);
-    tcase_add_test(tests, a_storm_belongs_to_one_system_and_names_a_node_of_it);
-    tcase_add_test(tests, retries_are_not_blamed_while_a_node_is_down);
+    if (has_extensions) {
+        tcase_add_test(tests, retries_keep_a_database_overloaded);
+        tcase_add_loop_test(tests, retries_are_not_blamed_for_other_loads, 0, sizeof others / sizeof others[0]);
+        tcase_add_test(tests, a_peak_of_the_load_is_a_cause_too);
+        tcase_add_test(tests, the_loads_of_a_shop_follow_from_its_numbers);
+        tcase_add_test(tests, a_storm_belongs_to_one_system_and_names_a_node_of_it);
+        tcase_add_test(tests, retries_are_not_blamed_while_a_node_is_down);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

@@ -533,8 +533,12 @@ END_TEST
 static Suite *make_suite(void) {
     Suite *suite = suite_create("bad scenario");
     TCase *tcase = tcase_create("bad scenario");
-    tcase_add_loop_test(tcase, a_mistake_is_named_with_its_place_and_what_was_expected, 0,
-                        (int)(sizeof bad / sizeof bad[0]));
+    /* The core takes every unknown model for that of an extension. */
+    for (int i = 0; i < (int)(sizeof bad / sizeof bad[0]); i++) {
+        if (has_extensions || strstr(bad[i].message, "unknown model") == NULL) {
+            tcase_add_loop_test(tcase, a_mistake_is_named_with_its_place_and_what_was_expected, i, i + 1);
+        }
+    }
     tcase_add_test(tcase, twenty_problems_of_a_file_are_said_in_order);
     suite_add_tcase(suite, tcase);
     return suite;

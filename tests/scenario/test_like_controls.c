@@ -64,7 +64,9 @@ END_TEST
 static Suite *make_suite(void) {
     Suite *suite = suite_create("controls of products");
     TCase *tests = tcase_create("controls of products");
-    tcase_add_loop_test(tests, a_control_shows_what_counts, 0, sizeof cases / sizeof cases[0]);
+    if (has_extensions) {
+        tcase_add_loop_test(tests, a_control_shows_what_counts, 0, sizeof cases / sizeof cases[0]);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

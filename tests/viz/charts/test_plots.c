@@ -430,7 +430,11 @@ static Suite *make_suite(void) {
         tcase_add_loop_test(tests, no_linearizable_design_is_too_fast_to_be_fresh, 0, 6);
     }
     tcase_add_test(tests, limits_are_drawn_only_where_they_apply);
-    tcase_add_loop_test(tests, the_marks_of_a_timeline_are_the_cells_of_the_table, 0, DESIGNS);
+    for (int i = 0; i < DESIGNS; i++) {
+        if (has_extensions || strstr(designs[i], "epaxos") == NULL) {
+            tcase_add_loop_test(tests, the_marks_of_a_timeline_are_the_cells_of_the_table, i, i + 1);
+        }
+    }
     tcase_add_loop_test(tests, one_failure_and_one_stale_read_are_seen, 0, 3);
 #ifndef CORE_ALONE
     tcase_add_test(tests, the_curve_of_a_queue_follows_its_closed_form);

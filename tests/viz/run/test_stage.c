@@ -267,6 +267,13 @@ static const struct {
      NULL},
     {"feed/hybrid", {"faults=[]", "seed=1"}, check_feed, KIND(BADGE) | KIND(SPREAD) | KIND(MERGE) | KIND(READER), NULL},
     {"raft/leader-partition",
+     {CUT("leader"), "systems.store={\"model\": \"leader\", \"nodes\": 3}"},
+     check_other,
+     KIND(BADGE) | KIND(CELL) | KIND(COUNTDOWN),
+     "epoch"},
+    {"log/healthy", {"faults=[]", "seed=1"}, check_other, KIND(BADGE) | KIND(CELL), "partitions led"},
+    /* The cases from CORE_CASES on have models of extensions. */
+    {"raft/leader-partition",
      {CUT("leader"), "systems.store={\"model\": \"zab\", \"nodes\": 3}"},
      check_other,
      KIND(BADGE) | KIND(CELL) | KIND(COUNTDOWN),
@@ -277,11 +284,6 @@ static const struct {
      KIND(BADGE) | KIND(CELL) | KIND(COUNTDOWN),
      "view"},
     {"raft/leader-partition",
-     {CUT("leader"), "systems.store={\"model\": \"leader\", \"nodes\": 3}"},
-     check_other,
-     KIND(BADGE) | KIND(CELL) | KIND(COUNTDOWN),
-     "epoch"},
-    {"raft/leader-partition",
      {CUT("store/2"), "systems.store={\"model\": \"chain\", \"nodes\": 4}"},
      check_other,
      KIND(BADGE) | KIND(CELL),
@@ -291,8 +293,8 @@ static const struct {
      check_other,
      KIND(VERSION),
      NULL},
-    {"log/healthy", {"faults=[]", "seed=1"}, check_other, KIND(BADGE) | KIND(CELL), "partitions led"},
 };
+enum { CORE_CASES = 7, CASES = sizeof cases / sizeof cases[0] };
 
 static unsigned check_item(const struct stage_item *item, void (*check)(const struct stage_item *item)) {
     if (item->kind == STAGE_COUNTDOWN) {
@@ -384,7 +386,7 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("stage");
     TCase *tests = tcase_create("stage");
     tcase_set_timeout(tests, 120);
-    tcase_add_loop_test(tests, marks_agree_with_the_state_and_change_nothing, 0, sizeof cases / sizeof cases[0]);
+    tcase_add_loop_test(tests, marks_agree_with_the_state_and_change_nothing, 0, has_extensions ? CASES : CORE_CASES);
     suite_add_tcase(suite, tests);
     return suite;
 }

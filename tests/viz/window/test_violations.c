@@ -622,7 +622,8 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("violations");
     TCase *tests = tcase_create("violations");
     tcase_set_timeout(tests, 600);
-    tcase_add_loop_test(tests, each_planted_bug_opens_at_its_explanation, 0, 4);
+    /* A bug of Raft, the first model, violates a check of an extension. */
+    tcase_add_loop_test(tests, each_planted_bug_opens_at_its_explanation, has_extensions ? 0 : 1, 4);
     tcase_add_test(tests, the_voter_without_a_disk_is_the_culprit);
     tcase_add_loop_test(tests, an_early_commit_is_ringed_only_if_no_reply_can_have_caused_it, 0, 2);
     tcase_add_test(tests, a_rule_that_the_scenario_does_not_list_names_the_node);
