@@ -1,4 +1,5 @@
 /* Checks of echoes, counters and sets: each mistake is reported, and legal behaviour of replicas is not. */
+#include "sim/base/extensions.h"
 #include "sim/check/checks.h"
 #include "sim/measure/data/set_reads.h"
 #include "tests/check/ended.h"

@@ -1,5 +1,6 @@
 /* Every metric that a summary lists, compared with values calculated by hand from the script and the history in
  * scripted.c. Metrics of operations are counted again here, in the simplest way. */
+#include "sim/base/extensions.h"
 #include "tests/measure/scripted.h"
 
 #include <math.h>

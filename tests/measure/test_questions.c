@@ -1,5 +1,6 @@
 /* Queries the scripted run's metrics, by workload and by system, in any order. Also tests the metrics of random ids. */
 #include "sim/base/draw.h"
+#include "sim/base/extensions.h"
 #include "tests/measure/scripted.h"
 
 #include <math.h>

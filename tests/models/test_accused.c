@@ -1,5 +1,6 @@
 /* Checks must not report correct systems as violated. Tests this, and the cost of reads, in whole runs of small
  * scenarios. */
+#include "sim/base/extensions.h"
 #include "tests/models/whole_run.h"
 
 #include "tests/support/check_main.h"
@@ -174,10 +175,12 @@ static Suite *make_suite(void) {
         tcase_add_test(tests, a_limiter_that_rejects_a_user_makes_progress);
     }
     /* The first two rows of `reads` and the last two of `broken` have models of extensions. */
-    tcase_add_loop_test(tests, a_read_takes_as_long_as_its_value, has_extensions ? 0 : 2, (int)(sizeof reads / sizeof reads[0]));
+    tcase_add_loop_test(tests, a_read_takes_as_long_as_its_value, has_extensions ? 0 : 2,
+                        (int)(sizeof reads / sizeof reads[0]));
     tcase_add_test(tests, each_message_has_one_result);
     tcase_add_test(tests, a_short_backlog_does_not_hold_up_writes);
-    tcase_add_loop_test(tests, what_never_arrives_is_noticed, 0, has_extensions ? (int)(sizeof broken / sizeof broken[0]) : 2);
+    tcase_add_loop_test(tests, what_never_arrives_is_noticed, 0,
+                        has_extensions ? (int)(sizeof broken / sizeof broken[0]) : 2);
     tcase_add_test(tests, dead_letters_may_wait);
     tcase_add_loop_test(tests, a_deaf_candidate_does_not_hold_up_the_others, 1, 4);
     suite_add_tcase(suite, tests);

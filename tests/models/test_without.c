@@ -1,5 +1,6 @@
 /* A page that works without services that are down: each case is a small scenario and the value of one metric. A
  * page needs an article and recommendations, and one of these services rejects every request. */
+#include "sim/base/extensions.h"
 #include "tests/models/whole_run.h"
 
 #include <stdio.h>

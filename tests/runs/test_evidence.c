@@ -1,4 +1,5 @@
 /* Verdicts on whole systems: some must be reported, some must not, and some cannot be decided. */
+#include "sim/base/extensions.h"
 #include "sim/run/run.h"
 #include "tests/runs/toy.h"
 

@@ -1,4 +1,5 @@
 /* Ids and rate limits: what the run reports about them, and that violations are detected. */
+#include "sim/base/extensions.h"
 #include "sim/run/run.h"
 #include "tests/runs/toy.h"
 

@@ -1,4 +1,5 @@
 /* Verdicts: expectations, measured values, and results. */
+#include "sim/base/extensions.h"
 #include "sim/run/run.h"
 #include "tests/runs/toy.h"
 

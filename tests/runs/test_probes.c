@@ -1,5 +1,6 @@
 /* Recorded probes can be read as they were published, and restarts cost almost no memory. */
 #include "sim/base/draw.h"
+#include "sim/base/extensions.h"
 #include "sim/run/run.h"
 
 #include "tests/runs/toy.h"

@@ -1,5 +1,6 @@
 /* The station agrees with queueing theory (Kleinrock, Queueing Systems I, 1975): the formula lies in the 99.9%
  * confidence interval of the mean over independent runs, and the interval is narrow enough to be meaningful. */
+#include "sim/base/extensions.h"
 #include "sim/run/run.h"
 #include "tests/runs/toy.h"
 

@@ -1,5 +1,6 @@
 /* Retry storms: retries keep a database overloaded after its fault has ended. Also tests the shop in which such a storm
  * was found, whose normal load can be calculated from its parameters. */
+#include "sim/base/extensions.h"
 #include "sim/measure/clients/retry_storm.h"
 #include "sim/run/run.h"
 #include "tests/runs/toy.h"

@@ -1,4 +1,5 @@
 /* Whole runs: exact times, steps, determinism, the story and the summary. */
+#include "sim/base/extensions.h"
 #include "sim/check/invariant/step_stuck.h"
 #include "sim/run/run.h"
 #include "sim/run/summary/summary.h"

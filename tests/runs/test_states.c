@@ -1,4 +1,5 @@
 /* States reached by a run that a test may want to see: states of nodes, faults, and faults during other faults. */
+#include "sim/base/extensions.h"
 #include "sim/measure/systems/states.h"
 
 #include "sim/run/run.h"

@@ -1,5 +1,6 @@
 /* Invalid scenarios: the location and the whole message for each kind of mistake. In the texts and messages below, '
  * stands for ". */
+#include "sim/base/extensions.h"
 #include "tests/scenario/fake_model.h"
 
 #include <stdio.h>

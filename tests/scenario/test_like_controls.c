@@ -1,5 +1,6 @@
 /* A page's controls for systems that name a product, or use the common names of parameters. */
 #include "models/registry.h"
+#include "sim/base/extensions.h"
 #include "sim/format/json.h"
 #include "sim/scenario/explain/controls.h"
 #include "tests/support/check_main.h"

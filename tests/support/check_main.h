@@ -3,8 +3,6 @@
 #ifndef TESTS_CHECK_MAIN_H
 #define TESTS_CHECK_MAIN_H
 
-#include "sim/base/extensions.h"
-
 #include <check.h>
 #include <signal.h>
 #include <stdio.h>

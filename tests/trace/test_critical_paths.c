@@ -1,5 +1,6 @@
 /* Critical paths have no gaps: their segments follow one another from the invocation to the end, whatever happens to
  * the system. Where theory predicts the segments, they match the prediction. Recording them changes nothing. */
+#include "sim/base/extensions.h"
 #include "sim/trace/choose.h"
 #include "sim/trace/spans.h"
 #include "tests/runs/toy.h"

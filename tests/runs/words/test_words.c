@@ -1,4 +1,5 @@
 /* Numbers, checks and metrics in words for people. */
+#include "sim/base/extensions.h"
 #include "sim/check/checks.h"
 #include "sim/run/words/check_words.h"
 #include "sim/run/words/metric_words.h"

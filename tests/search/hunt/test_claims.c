@@ -4,6 +4,7 @@
  * The environment variable CLAIMS_SEEDS sets the number of seeds per hunt. Without it there are few, and only the
  * first boundary of each model is tried. CLAIMS_MODEL selects a single model, CLAIMS_PART=2/8 the second of every
  * eight, and CK_RUN_CASE one of "claims", "designs", "boundaries" and "beyond". */
+#include "sim/base/extensions.h"
 #include "tests/support/check_main.h"
 
 #include "models/registry.h"

@@ -1,4 +1,5 @@
 /* Seeds that start from the shipped scenarios. */
+#include "sim/base/extensions.h"
 #include "tests/support/check_main.h"
 
 #include "models/raft/raft.h"

@@ -1,6 +1,7 @@
 /* The search for designs, against running the candidates without any closed form. With TEST_ALL, every candidate in
  * four regions is run, for ten random sets of goals; otherwise a sample of them, for two. TEST_GOALS picks other sets.
  */
+#include "sim/base/extensions.h"
 #include "sim/study/choice/search.h"
 
 #include "models/registry.h"

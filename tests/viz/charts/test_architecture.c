@@ -1,5 +1,6 @@
 /* The diagram of calls between systems: what it counts in a real run, and where it draws the parts. */
 #include "models/registry.h"
+#include "sim/base/extensions.h"
 #include "tests/viz/made_facts.h"
 #include "viz/charts/architecture/architecture_layout.h"
 

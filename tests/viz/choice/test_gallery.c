@@ -1,4 +1,5 @@
 /* The picture of designs at all widths, and what clicks on it do. */
+#include "sim/base/extensions.h"
 #include "viz/choice/choice_gallery.h"
 
 #include "models/registry.h"

@@ -1,5 +1,6 @@
 /* Time travel: after jumping around, a playback shows the same state at each time as one that never went back. */
 #include "models/registry.h"
+#include "sim/base/extensions.h"
 #include "viz/run/replay/fade.h"
 #include "viz/run/replay/playback.h"
 

@@ -1,6 +1,7 @@
 /* Each mark agrees with what the same nodes tell in other ways: through their inspectors, probes, timers and stored
  * values, and through the history of the clients. */
 #include "models/registry.h"
+#include "sim/base/extensions.h"
 #include "viz/run/replay/playback.h"
 
 #include <check.h>

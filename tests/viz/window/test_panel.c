@@ -1,4 +1,5 @@
 /* The panel that builds a system, and the files of the window. */
+#include "sim/base/extensions.h"
 #include "sim/format/output.h"
 #include "tests/viz/window/user.h"
 

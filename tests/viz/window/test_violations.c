@@ -1,6 +1,7 @@
 /* The window explains the violation of each planted bug of Raft, Paxos, quorums and feeds; and it names nodes, values
  * and messages as readers know them. */
 #include "models/registry.h"
+#include "sim/base/extensions.h"
 #include "sim/check/checks.h"
 #include "sim/run/words/names.h"
 #include "sim/run/words/short_times.h"
@@ -351,6 +352,9 @@ START_TEST(each_planted_bug_opens_at_its_explanation) {
         ck_assert_uint_lt(++index, model_registry_count);
     }
     for (const char *const *bug = traits_parameter(model_registry[index], "bug")->choices + 1; *bug != NULL; bug++) {
+        if (!has_extensions && text_is_same(*bug, "R18")) {
+            continue; /* it violates a check of an extension */
+        }
         check_planted_bug(phrase_of("%s-%s", names[_i], *bug).text, open_bug(names[_i], *bug));
         count++;
     }
@@ -622,8 +626,7 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("violations");
     TCase *tests = tcase_create("violations");
     tcase_set_timeout(tests, 600);
-    /* A bug of Raft, the first model, violates a check of an extension. */
-    tcase_add_loop_test(tests, each_planted_bug_opens_at_its_explanation, has_extensions ? 0 : 1, 4);
+    tcase_add_loop_test(tests, each_planted_bug_opens_at_its_explanation, 0, 4);
     tcase_add_test(tests, the_voter_without_a_disk_is_the_culprit);
     tcase_add_loop_test(tests, an_early_commit_is_ringed_only_if_no_reply_can_have_caused_it, 0, 2);
     tcase_add_test(tests, a_rule_that_the_scenario_does_not_list_names_the_node);

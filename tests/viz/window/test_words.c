@@ -1,5 +1,6 @@
 /* The window says what the page says: its verdict, findings, goals and names, backlogs, and the sides of partitions. */
 #include "models/registry.h"
+#include "sim/base/extensions.h"
 #include "sim/format/json.h"
 #include "sim/run/words/answer.h"
 #include "tests/viz/made_facts.h"
