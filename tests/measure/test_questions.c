@@ -1,5 +1,6 @@
 /* Queries the scripted run's metrics, by workload and by system, in any order. Also tests the metrics of random ids. */
 #include "sim/base/draw.h"
+#include "sim/base/extensions.h"
 #include "tests/measure/scripted.h"
 
 #include <math.h>
@@ -190,7 +191,9 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, each_workload_has_a_budget_of_its_own);
     tcase_add_test(tests, messages_count_for_senders_and_for_consumers);
     tcase_add_test(tests, answers_do_not_depend_on_earlier_questions);
-    tcase_add_test(tests, figures_of_random_ids_follow_from_each_pair);
+    if (has_extensions) {
+        tcase_add_test(tests, figures_of_random_ids_follow_from_each_pair);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

@@ -1,5 +1,6 @@
 /* A page that works without services that are down: each case is a small scenario and the value of one metric. A
  * page needs an article and recommendations, and one of these services rejects every request. */
+#include "sim/base/extensions.h"
 #include "tests/models/whole_run.h"
 
 #include <stdio.h>
@@ -41,7 +42,9 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("without");
     TCase *tests = tcase_create("without");
     tcase_set_timeout(tests, 60);
-    tcase_add_loop_test(tests, a_page_does_without, 0, sizeof cases / sizeof cases[0]);
+    if (has_extensions) {
+        tcase_add_loop_test(tests, a_page_does_without, 0, sizeof cases / sizeof cases[0]);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

@@ -1,5 +1,6 @@
 /* A page's controls for systems that name a product, or use the common names of parameters. */
 #include "models/registry.h"
+#include "sim/base/extensions.h"
 #include "sim/format/json.h"
 #include "sim/scenario/explain/controls.h"
 #include "tests/support/check_main.h"
@@ -64,7 +65,9 @@ END_TEST
 static Suite *make_suite(void) {
     Suite *suite = suite_create("controls of products");
     TCase *tests = tcase_create("controls of products");
-    tcase_add_loop_test(tests, a_control_shows_what_counts, 0, sizeof cases / sizeof cases[0]);
+    if (has_extensions) {
+        tcase_add_loop_test(tests, a_control_shows_what_counts, 0, sizeof cases / sizeof cases[0]);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

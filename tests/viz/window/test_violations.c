@@ -1,6 +1,7 @@
 /* The window explains the violation of each planted bug of Raft, Paxos, quorums and feeds; and it names nodes, values
  * and messages as readers know them. */
 #include "models/registry.h"
+#include "sim/base/extensions.h"
 #include "sim/check/checks.h"
 #include "sim/run/words/names.h"
 #include "sim/run/words/short_times.h"
@@ -351,6 +352,9 @@ START_TEST(each_planted_bug_opens_at_its_explanation) {
         ck_assert_uint_lt(++index, model_registry_count);
     }
     for (const char *const *bug = traits_parameter(model_registry[index], "bug")->choices + 1; *bug != NULL; bug++) {
+        if (!has_extensions && text_is_same(*bug, "R18")) {
+            continue; /* it violates a check of an extension */
+        }
         check_planted_bug(phrase_of("%s-%s", names[_i], *bug).text, open_bug(names[_i], *bug));
         count++;
     }
