@@ -6,6 +6,7 @@
 #include "sim/command/report/report_translations.h"
 #include "sim/format/json_write.h"
 #include "sim/run/script/review.h"
+#include "sim/scenario/cases.h"
 #include "sim/scenario/derive.h"
 #include "sim/study/sweep/sweep.h"
 
@@ -20,6 +21,34 @@ static void describe(const struct scenario *scenario) {
            scenario->endpoint_count - scenario->node_count == 1 ? "" : "s", scenario->fault_count,
            scenario->fault_count == 1 ? "" : "s", scenario->expectation_count,
            scenario->expectation_count == 1 ? "" : "s");
+}
+
+static bool check_cases(const struct scenario *design, struct text *mistakes) {
+    if (!cases_has_requirements(design) || design->is_case) {
+        return true;
+    }
+    uint32_t count;
+    struct scenario_case *cases = cases_list(design, &count);
+    bool is_good = true;
+    for (uint32_t i = 0; is_good && i < count; i++) {
+        struct scenario *derived = cases_derive(design, &cases[i], design->seed, mistakes);
+        is_good = derived != nullptr;
+        scenario_free(derived);
+    }
+    free(cases);
+    return is_good;
+}
+
+/* Reading has checked only one of the designs, and none of the cases that their requirements need. */
+static bool check_designs(const struct scenario *scenario, struct text *mistakes) {
+    struct scenario *designs[DESIGNS_MOST];
+    const uint32_t count = derive_each_design(scenario, designs, mistakes);
+    bool is_good = count > 0;
+    for (uint32_t i = 0; is_good && i < count; i++) {
+        is_good = check_cases(designs[i], mistakes);
+    }
+    derive_free_designs(designs, count);
+    return is_good;
 }
 
 /* Validates the scenario at every point of its own "vary" grid, or only at the first points if the grid is large. */
@@ -103,8 +132,8 @@ static bool validate(const char *path, const struct scenario_options *reading, s
     struct text errors = {0};
     struct scenario *scenario = scenario_read(path, reading, &errors);
     const char *warnings = scenario != NULL ? scenario->warnings : "";
-    bool is_valid = scenario != NULL && derive_check_designs(scenario, &errors) &&
-                    check_vary(scenario, reading, &errors) && check_script(scenario, &errors);
+    bool is_valid = scenario != NULL && check_designs(scenario, &errors) && check_vary(scenario, reading, &errors) &&
+                    check_script(scenario, &errors);
     if (json != NULL) {
         json_begin_object_lines(json, NULL);
         json_put_string(json, "scenario", path);

@@ -312,7 +312,7 @@ void check_requirements(struct reader *reader, const cJSON *items, struct expect
             it->needs_case = true;
             check_among_others(reader, item, expectations, count, it);
         } else if (it->kind == EXPECT_STAY || is_cost) {
-            it->needs_case = cases_has_experiment(reader->scenario);
+            it->needs_case = reader->scenario->fault_count > 0; /* peaks belong to a healthy run */
         }
         if (is_cost && reader->scenario->price_count == 0) {
             reader_fail(reader, item, "nothing has a price; expected \"prices\" such as {\"node_hour\": 0.5}");
