@@ -29,7 +29,7 @@ VALUES = {
     **dict.fromkeys(["scenario.allow", "scenario.deny"], [["region-down"], ["writes-lost", "pause"]]),
     **dict.fromkeys(["expectation.at_least", "expectation.at_most", "expectation.equals"], [1, "1s"]),
     **dict.fromkeys(["bounds.at_least", "bounds.at_most", "bounds.equals"], [0, 1]),
-    "loss": [0.001, 0.01], "duplicate": [0.001, 0.01], "sigma": [0.3, 0.7], "shape": [2, 3], "mixture": [[[0.99, "1ms"], [0.01, "50ms"]]],
+    "snapshot_every": [20, 500], "loss": [0.001, 0.01], "duplicate": [0.001, 0.01], "sigma": [0.3, 0.7], "shape": [2, 3], "mixture": [[[0.99, "1ms"], [0.01, "50ms"]]],
     "measured.file": [str(DATA / "latencies.csv")], "measured.column": ["latency"],
     "scenario.reseed": [{"from": "5s", "seed": 2}], "followers.lognormal": [{"median": 3}, {"median": 3, "sigma": 0.5}],
     "scenario.extends": [str(DATA / "base.json")], "scenario.warmup": ["0s", "1s", "8s"], "scenario.available_at": [0.9, 0.999],

@@ -36,9 +36,9 @@ def without(scenario, *keys):
     return {key: it for key, it in scenario.items() if key not in keys}
 
 
-def each_workload(scenario, key, value):
-    paths = [("workloads", name) for name in scenario["workloads"]] if "workloads" in scenario else [("workload",)]
-    return edited(scenario, *(((*path, key), value) for path in paths))
+def workloads_of(scenario):
+    """By their paths."""
+    return {("workloads", name): it for name, it in scenario.get("workloads", {}).items()} or {("workload",): scenario["workload"]}
 
 
 class Judge:
@@ -62,8 +62,13 @@ class Judge:
     def is_valid(self, scenario):
         return self.generator.validity([scenario])[0]
 
-    def run(self, scenario, *options):
-        return json.loads(self.call("run", scenario, "--json", *options))
+    def run(self, scenario):
+        """Its summary, and the scenario that it has saved."""
+        text = json.dumps(scenario)
+        if text not in self.outputs:
+            summary = json.loads(self.call("run", scenario, "--json", "--out", "saved", "--replace"))
+            self.outputs[text] = summary | {"saved": json.loads(Path("saved/run.scenario").read_text())}
+        return self.outputs[text]
 
     def cells(self, scenario):
         """The cells of the first requirement, by design and part."""
@@ -98,11 +103,9 @@ class Judge:
     def saved(self, scenario):
         """A saved scenario gives the same run."""
         self.applied["saved"] += 1
-        self.outputs.pop((json.dumps(scenario), "run", ("--json", "--out", "saved", "--replace")), None)
-        first = self.run(scenario, "--out", "saved", "--replace")
-        self.outputs[json.dumps(scenario), "run", ("--json",)] = self.outputs[json.dumps(scenario), "run", ("--json", "--out", "saved", "--replace")]
-        again = self.run(json.loads(Path("saved/run.scenario").read_text()))
-        for key in [it for it in ("trace_hash", "verdict", "metrics") if first[it] != again[it]][:1]:
+        first = self.run(scenario)
+        again = self.run(first["saved"])
+        for key in [it for it in ("simulated_s", "trace_hash", "verdict", "metrics") if first[it] != again[it]][:1]:
             yield key, f"{str(first[key])[:200]} became {str(again[key])[:200]}"
 
     def healthy(self, scenario):
@@ -132,7 +135,8 @@ class Judge:
             return
         limits = [(survives.get(it) or {}) for it in ("reads", "writes")]
         counts = [it[unit + "s"] for it in limits if it.get(unit + "s") is not None]
-        if not counts or any(it.get("tight_deadline") for it in limits):
+        is_one_sided = any(len(it.get("mix", {})) == 1 for it in workloads_of(scenario).values())  # only reads, or only writes
+        if not counts or any(it.get("tight_deadline") for it in limits) or is_one_sided and min(counts) == 0 < max(counts):
             return
         self.applied["survival"] += 1
         cells = self.cells(scenario)
@@ -169,7 +173,7 @@ class Judge:
         return self.steady(scenario, lambda it: it | {"warmup": "5s"})
 
     def rarer(self, scenario):
-        return self.steady(scenario, lambda it: each_workload(it, "arrivals", {"poisson": "2/s"}))
+        return self.steady(scenario, lambda it: edited(it, *(((*path, "arrivals"), {"poisson": "2/s"}) for path in workloads_of(it))))
 
     def renamed(self, scenario):
         return self.steady(scenario, lambda it: json.loads(re.sub(r"\bmain\b", "a-store", json.dumps(it))) | {"title": "Another name"})

@@ -15,7 +15,7 @@ from support import tap
 
 TOGETHER = 100  # scenarios that are drawn at once
 # Without these, the scenario would still be valid, but its load would no longer be light.
-KEPT = re.compile(r"workloads?(\.\w+)?\.arrivals")
+KEPT = re.compile(r"workloads?$|workloads?(\.\w+)?\.arrivals(\.(poisson|uniform|closed|trace).*)?$|inputs(\.graph(\.users)?)?$")
 
 
 def paths_in(value, path=()):
@@ -87,6 +87,6 @@ class Trial:
 
     def check_applied(self, least_shares):
         """A relation whose preconditions are seldom met would pass for nothing."""
-        for relation, share in least_shares.items() if len(self.seeds) >= TOGETHER else ():
+        for relation, share in least_shares.items() if len(self.seeds) >= 50 else ():
             count = self.judge.applied[relation]
             tap.case(f"the relation {relation} judged {count} of {len(self.seeds)} scenarios", [] if count >= share * len(self.seeds) else [f"expected {share:.0%}"])
