@@ -10,6 +10,8 @@ KNOWN_FAULTS = {
     "paused-node-is-a-backlog": ("tolerates", r"tolerates: backlog-grows", r'"pause"'),
     # Clients without a region are next to every node, but the saved scenario spreads them over the nodes' regions.
     "second-workload-is-nowhere": ("saved", r"saved: trace_hash", r'"workloads"'),
+    # The gateways of "homes" get no defaults, but in the saved scenario they are an ordinary system, and get them.
+    "saved-gateways-get-defaults": ("saved", r"saved: trace_hash", r'"homes": \{("survive"|\})'),
     # A run grows until its load meets each fault. The saved scenario grows again, for a fault that now ends within the run.
     "saved-run-grows": ("saved", r"saved: simulated_s", r'"for"'),
     # `survive` raises the load to 100 requests per second, which a small pool cannot send.

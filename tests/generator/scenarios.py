@@ -23,15 +23,17 @@ KINDS = {"application": ["questions"], "balancer": ["requests"], "crdt": ["count
          "ratelimit": ["requests"], "saga": ["payments"], "service": ["api"], "station": ["requests"],
          "swim": ["requests"], "transactions": ["append", "rows", "kv"]}
 RAFT, MEMORY, QUEUE = {"model": "raft"}, {"model": "memory"}, {"model": "queue"}
-USES = {"application": {"database": {"model": "storage", "params": {"data": "relational"}}},
+USES = {"application": {"database": {"model": "storage"}},
         "balancer": {"servers": {"model": "station", "nodes": 3}}, "cache": {"store": RAFT},
         "gateway": {"store": RAFT}, "lock": {"locks": RAFT, "resource": MEMORY}, "outbox": {"orders": RAFT, "events": QUEUE, "shipments": RAFT},
         "payments": {"store": RAFT, "provider": {"model": "provider"}}, "plans": {"store": RAFT}, "rpc": {"store": {"model": "storage"}},
-        "saga": {"stock": MEMORY, "payment": MEMORY}, "shards": {"a": RAFT, "b": RAFT}}
+        "saga": {"stock": MEMORY, "payment": MEMORY}, "shards": {"a": RAFT, "b": RAFT, "map": RAFT}, "ratelimit": {"store": MEMORY}}
 NODES = {"caspaxos": 3, "gateway": 2, "log": 3, "rpc": 4, "service": 2, "small-raft": 3, "swim": 5}  # where the default is one node
 NOT_ALONE = {"program", "provider"}  # one needs a process, and only `payments` calls the other
 MIXES = {"kv": [{"read": 1}, {"write": 1}, {"read": 0.99, "write": 0.01}, {"read": 0.5, "increment": 0.5}, {"read": 0.5, "append": 0.5}],
-         "feed": [{"load": 1}, {"post": 1}, {"load": 0.6, "post": 0.1, "follow": 0.1, "unfollow": 0.1, "retract": 0.1}]}
+         "feed": [{"load": 1}, {"post": 1}, {"load": 0.6, "post": 0.1, "follow": 0.1, "unfollow": 0.1, "retract": 0.1}],
+         "counter": [{"add": 0.8, "sum": 0.2}], "set": [{"put": 0.8, "elements": 0.2}], "rows": [{"read": 0.4, "write": 0.4, "lower": 0.2}],
+         "questions": [dict.fromkeys(["page", "timeline", "friends", "home"], 0.25)]}
 LAYOUTS = [(None, None), (None, None), (5, None), ({A: 4}, [A + "a", A + "b", A + "c"]), ({A: 2, B: 2, C: 2}, None), ({A: 3, C: 2}, None),
            ({A: 4}, [A, B, C]), ({C: 3}, [A, A, B]), ({A: 2, C: 2}, {A: 3, C: 2})]
 BLOCK = [{"read": "db.items"}, {"write": "db.items"}]
@@ -53,7 +55,7 @@ TAME = ("fault.for", "fault.every", "fault.on")  # all other keys of faults and 
 # Trouble at one node leaves its data as it is.
 DESTRUCTIVE = {"lose-disk", "corrupt-disk", "lying-sync", "drop-messages"}
 # An object gets each of its keys once in so many scenarios. Few objects accept the keys with a short period.
-PERIODS = {"params": 3, "step": 2, "expectation": 3, "fault": 5, "trigger": 2, "graph": 5, "use": 8, "table": 2, "pods": 2, "link": 3,
+PERIODS = {"params": 3, "step": 2, "expectation": 3, "fault": 5, "trigger": 2, "graph": 5, "use": 8, "use.pool": 2, "table": 2, "pods": 2, "link": 3,
            "message-path": 3, "breaker": 2, "limit": 2, "objective": 2, "keys": 2, "random-faults": 2, "workload.negative": 1,
            "workload.after": 1, "workload.least_parts": 2, "workload.distinct_keys": 2, "workload.lasting_keys": 2, "workload.writes_per_key": 2,
            "system.every": 3, "system.named_keys": 3, "fault.after": 2, "workload.posters": 4, "workload.page": 4, "workload.audited": 4}
@@ -145,7 +147,7 @@ class Generator:
 
 
 class Draft:
-    """The stages of one scenario. Each yields changes."""
+    """The stages of one scenario. Each gives changes."""
 
     def __init__(self, generator, seed, purpose, wanted):
         self.generator, self.language, self.seed, self.purpose, self.wanted = generator, generator.language, seed, purpose, wanted
@@ -157,6 +159,7 @@ class Draft:
         self.kind = self.kinds[self.turn % len(self.kinds)]
         self.targets = ["main/1", "main/2", "leader", "follower", "minority", "majority", "all", A, {"random": 1, "of": "main"},
                         {"clients": "main/1"}]
+        self.wanted_parts = {key.rpartition(".")[0] for key in wanted}
         self.filled = set()  # the objects that have got their keys
 
     def grow(self):
@@ -182,9 +185,12 @@ class Draft:
         scenario = {"duration": "24s", "systems": systems, "workload": {"kind": self.kind, "target": "main", "arrivals": {"poisson": "20/s"}}}
         if self.kind in ("feed", "questions"):
             scenario["inputs"] = {"graph": {"users": 50}}
+        if self.model == "application":
+            data = {"params": {"data": self.stream("data").choice(["relational", "document", "graph"])}}
+            systems |= {name: it | data for name, it in systems.items()}
         if self.model == "service":
             systems["main"] |= {"endpoints": {"get": [{"read": "db.items"}], "put": [{"write": "db.items"}, {"publish": "jobs.todo"}]}}
-            systems["helper"] = {"model": "service", "nodes": 2, "endpoints": {"work": [{"compute": "1ms"}]}, "consumes": {"jobs.todo": [{"write": "db.done"}]}}
+            systems["helper"] = {"model": "service", "nodes": 2, "endpoints": {"work": [{"compute": "1ms"}]}, "consumes": {"jobs.todo": [{"append": "db.lists"}]}}
             systems |= {"db": self.stream("database").choice([{"like": "postgres"}, {"like": "mysql"}, RAFT]), "jobs": QUEUE | {"nodes": 3}}
             scenario["workload"]["mix"] = {"get": 0.5, "put": 0.5}
         if self.system[0] == "model" and self.model in NODES:
@@ -194,12 +200,14 @@ class Draft:
     def places(self, scenario):
         draw = self.stream("places")
         clients, placement = draw.choice(LAYOUTS)
+        if self.model in ("raft", "paxos") and (is_due("homes", self.turn, 6) or "system.homes" in self.wanted_parts):
+            homes = draw.choice([{"survive": "zone"}, {"survive": "region"}, {"survive": "region", "placement": {A: [A, B, C]}}])
+            yield [(("systems", "main", "homes"), homes), (("workload", "keys"), {"homes": {"count": 50, "foreign": 0.1}}),
+                   (("workload", "clients"), {A: 2, B: 1, C: 1})]
+            return
         nodes = None if placement else draw.choice([None] * 4 + [1, 2, 3, 4, 5])
         for path, value in (("workload", "clients"), clients), (("systems", "main", "placement"), placement), (("systems", "main", "nodes"), nodes):
             yield from [[(path, value)]] * (value is not None)
-        if isinstance(clients, dict) and not placement and draw.random() < 0.5:
-            homes = draw.choice([{"survive": "zone"}, {"survive": "region"}, {"placement": {A: [A, B, C]}}])
-            yield [(("systems", "main", "homes"), homes), (("workload", "keys"), {"homes": {"count": 50, "foreign": 0.1}})]
         if self.model == "feed" and draw.random() < 0.5:
             store = draw.choice([RAFT, {"model": "quorum"}, {"like": "cassandra"}, {"like": "postgres"}, MEMORY])
             yield [(("systems", "db"), store), (("systems", "jobs"), QUEUE),
@@ -209,11 +217,11 @@ class Draft:
         draw = self.stream("traffic")
         if self.kind == "kv" and draw.random() < 0.2:
             yield [(("workload", "kind"), draw.choice(["register", "staleness", "staleness", "append", "rows", "set", "counter", "echo"]))]
-        elif self.kind in MIXES and draw.random() < 0.3:
+        elif self.kind in MIXES and (draw.random() < 0.3 or "mix" in self.wanted_parts and self.kind != "kv"):
             yield [(("workload", "mix"), draw.choice(MIXES[self.kind]))]
-        elif self.kind != "api" and draw.random() < 0.6:
+        elif self.kind != "api" and (draw.random() < 0.6 or "mix" in self.wanted_parts):
             operations = sorted(self.language.keys_of(self.language.form_of("mix")))
-            for operation in draw.sample(operations, 9):  # the last that is valid stays
+            for operation in draw.sample(operations, 9) + [it for it in operations if f"mix.{it}" in self.wanted]:  # the last that is valid stays
                 yield [(("workload", "mix"), {"read": 0.4, "write": 0.3} | {operation: 0.3} if self.kind == "kv" else {operation: 1})]
         if draw.random() < 0.4:
             arrivals = [{"poisson": "2/s"}, {"uniform": "10/s"}, {"poisson": "60/s"}, {"closed": {"think": "200ms"}}, {"closed": {"think": "2s"}},
@@ -223,7 +231,7 @@ class Draft:
             yield [(("phases", "+"), {"name": "peak", "at": draw.choice(["0s", "9s"]), "for": "5s", "rate": draw.choice([0, 1, 3])})]
         if self.model == "service":
             keys = self.language.keys_of(self.language.form_of("step"))
-            for action in (it for it in sorted(keys) if is_due(it, self.turn, 4)):
+            for action in (it for it in sorted(keys) if is_due(it, self.turn, 4) or f"step.{it}" in self.wanted):
                 step = {action: self.value(f"step.{action}", keys[action])} | STEPS.get(action, {})
                 yield [(("systems", "main", "endpoints", draw.choice(["get", "put"]), "+"), step)]
             yield [(("tables", "db.items"), {})]
@@ -237,7 +245,7 @@ class Draft:
         if self.purpose != "wild":
             kinds = [it for it in kinds if it not in DESTRUCTIVE] + ["pause", "crash", "partition"] * 2
             self.targets = [draw.choice(["main/2", "main/3", "follower", "follower", "leader"])]
-        for kind in draw.sample(kinds, 6):
+        for kind in draw.sample(kinds, 6) + [it for it in kinds if it in self.wanted_parts or f"fault.{it}" in self.wanted_parts][len(earlier)::3]:
             value, node = self.value(f"fault.{kind}", self.generator.fault[kind], len(earlier)), self.targets[0]
             if self.purpose != "wild" and kind == "partition":
                 value = draw.choice([{"isolate": node}, {"one-way": {"from": node, "to": "main"}}, {"links": [["main/1", "main/2"]]}])
@@ -276,21 +284,30 @@ class Draft:
                 yield (*path, key), f"{name}.{key}", node
 
     def settings(self, scenario):
+        wanted, due = [], []
         for system in scenario["systems"]:
             scenario = edited(scenario, (("systems", system, "params"), scenario["systems"][system].get("params", {})))
         for path, present, name, form in self.language.objects(scenario):
             is_new = (path, name) not in self.filled
             self.filled.add((path, name))
             for place, key, node in self.absent_keys(path, present, name, form) if is_new or self.wanted else ():
-                if self.is_allowed(key) and (key in self.wanted or is_new and self.is_due(place, key)):
-                    yield [(place, self.value(key, node, (place, is_new)))]
+                is_wanted = self.is_wanted(key, node)
+                if self.is_allowed(key) and (is_wanted or is_new and self.is_due(place, key)):
+                    (wanted if is_wanted else due).append([(place, self.value(key, node, (place, is_new)))])
+        return wanted + due  # of two keys that exclude each other, the first stays
 
     def is_allowed(self, key):
         is_tame = key in TAME if key.startswith(("expectation.", "fault.")) else not key.endswith(WILD)
         return is_tame or self.purpose == "wild"
 
+    def is_wanted(self, key, node):
+        """Also if the key's own object may have a wanted key."""
+        return key in self.wanted or any(name in self.wanted_parts for name, _ in self.language.forms(node, key))
+
     def is_due(self, path, key):
         part = key.split(".")[0]
+        if self.wanted and part not in self.wanted_parts:  # a wanted key may need others beside it, but no more
+            return False
         if key == "fault.for":
             return not is_due(str(path), self.seed, 3)
         period = PERIODS.get(key, PERIODS.get("params" if part.startswith("params-") else part, USUAL_PERIOD))
