@@ -7,6 +7,7 @@
 #   full    tests/run --full
 # It may be in these suites too:
 #   sanitizers  a test in C that .ci/run also runs with sanitizers, where it needs at most about 5 s of CPU time
+#               (with TEST_FEW; see support/amount.h)
 #   libraries   it behaves differently without an optional library: libraft, SDL2 or libarchive
 #   source      it needs nothing built, so it is the same in every build
 #   shipped     it simulates the shipped scenarios, which only a build with sanitizers repeats
@@ -26,13 +27,17 @@ endforeach
 add_test_setup('sanitizers', exclude_suites: ['source'] + larger, timeout_multiplier: 0,
   env: {'ASAN_OPTIONS': 'detect_leaks=0', 'UBSAN_OPTIONS': 'halt_on_error=1:abort_on_error=1'})
 
-check_dep = dependency('check')
+check_dep = declare_dependency(dependencies: dependency('check'), link_args: '-Wl,--wrap=_mark_point',
+  link_with: static_library('check_marks', 'support/check_marks.c'))
 if not has_extensions # see core_alone.h; the cases that are left out leave their helpers unused
   check_dep = declare_dependency(dependencies: check_dep, compile_args: ['-DCORE_ALONE', '-Wno-unused', '-Wno-unused-parameter'])
 endif
 gsl = dependency('gsl')
 # There are many test programs: these linkers take half the time, or less.
 quick_link = cc.get_supported_link_arguments(cc.get_id() == 'clang' ? '-fuse-ld=lld' : '-fuse-ld=gold')
+if get_option('b_sanitize') != 'none' # a position-independent program would have 800,000 relocations
+  quick_link += '-no-pie'
+endif
 # Tests compile faster with less optimisation.
 quick_compile = get_option('optimization') == '0' ? [] : ['optimization=1']
 
@@ -301,13 +306,13 @@ test('check-test_little',
 test('models-transcripts', find_program('models/transcripts/play'), args: spacelike, protocol: 'tap', suite: 'first')
 
 # Parameters and dependencies that users may set.
-test_inputs = executable('models_test_inputs', 'models/test_inputs.c', dependencies: [simulator, models])
+test_inputs = executable('models_test_inputs', 'models/test_inputs.c', dependencies: [simulator, models], link_args: quick_link)
 scenarios_folder = meson.project_source_root() / 'scenarios'
 test('models-test_inputs', test_inputs, args: scenarios_folder, protocol: 'tap', suite: ['quick', 'sanitizers'],
   env: {'INPUTS_ONE_OF': '40'})
 test('models-test_inputs-all', test_inputs, args: scenarios_folder, protocol: 'tap', suite: 'full')
 
-drawn_runs = executable('search_drawn_runs', 'search/hunt/drawn_runs.c', dependencies: [simulator, models])
+drawn_runs = executable('search_drawn_runs', 'search/hunt/drawn_runs.c', dependencies: [simulator, models], link_args: quick_link)
 test('search-hunt-drawn_results', find_program('search/hunt/drawn_results'), args: drawn_runs, protocol: 'tap', suite: ['quick', 'libraries'])
 endings = find_program('search/hunt/endings')
 test('search-hunt-endings', endings, args: [spacelike, drawn_runs], protocol: 'tap', suite: 'slow')
@@ -317,9 +322,9 @@ test('building-core_alone', find_program('building/core_alone'), args: [spacelik
 
 # The claims of models, with more seeds in each size. The longest hunts come in parts, so that little is lost if they are
 # interrupted.
-test_claims = executable('search_test_claims', 'search/hunt/test_claims.c', dependencies: [simulator, models, check_dep])
+test_claims = executable('search_test_claims', 'search/hunt/test_claims.c', dependencies: [simulator, models, check_dep], link_args: quick_link)
 test('search-hunt-test_claims', test_claims, protocol: 'tap', suite: ['quick', 'libraries'], priority: 10)
-test('search-hunt-test_claims-100', test_claims, protocol: 'tap', suite: 'strict', priority: 10,
+test('search-hunt-test_claims-100', test_claims, protocol: 'tap', suite: 'full',
   env: {'CLAIMS_SEEDS': '100', 'CK_RUN_CASE': 'claims'})
 foreach kind : ['designs', 'boundaries', 'beyond']
   test('search-hunt-test_claims-' + kind, test_claims, protocol: 'tap', suite: 'full',
@@ -343,32 +348,32 @@ test('search-hunt-broken_rules', find_program('search/hunt/broken_rules'), args:
 test('search-hunt-broken_rules-all', find_program('search/hunt/broken_rules'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
 
 # The search for designs. The full suite compares it with running every candidate.
-test_design_search = executable('study_choice_test_search', 'study/choice/test_search.c', dependencies: [simulator, models, check_dep])
+test_design_search = executable('study_choice_test_search', 'study/choice/test_search.c', dependencies: [simulator, models, check_dep], link_args: quick_link)
 test('study-choice-test_search', test_design_search, protocol: 'tap', suite: 'quick')
 test('study-choice-test_search-all', test_design_search, protocol: 'tap', suite: 'full', env: {'TEST_ALL': '1', 'CK_DEFAULT_TIMEOUT': '1200'})
-test_layout = executable('viz_window_test_layout', 'viz/window/test_layout.c', dependencies: [made_facts, models, check_dep])
+test_layout = executable('viz_window_test_layout', 'viz/window/test_layout.c', dependencies: [made_facts, models, check_dep], link_args: quick_link)
 test_drawn = executable('viz_window_test_drawn', 'viz/window/test_drawn.c', dependencies: [window_user, check_dep], link_args: quick_link)
 test('viz-window-test_drawn', test_drawn, protocol: 'tap', suite: 'strict')
 test('viz-window-test_drawn-all', test_drawn, protocol: 'tap', suite: 'full', env: {'TEST_ALL': '1'})
 test('viz-window-test_layout', test_layout, protocol: 'tap', suite: 'strict')
-test('viz-window-test_layout-all', test_layout, protocol: 'tap', suite: 'full', env: {'SPACELIKE_ALL_LAYOUTS': '1'})
+test('viz-window-test_layout-all', test_layout, protocol: 'tap', suite: 'full', env: {'TEST_ALL': '1'})
 
-test('viz-choice-test_feeds', executable('viz_choice_test_feeds', 'viz/choice/test_feeds.c', dependencies: [made_facts, models, check_dep]),
+test('viz-choice-test_feeds', executable('viz_choice_test_feeds', 'viz/choice/test_feeds.c', dependencies: [made_facts, models, check_dep], link_args: quick_link),
   protocol: 'tap', suite: ['quick', 'sanitizers'])
-test('viz-choice-test_gallery', executable('viz_choice_test_gallery', 'viz/choice/test_gallery.c', dependencies: [made_facts, models, check_dep]),
+test('viz-choice-test_gallery', executable('viz_choice_test_gallery', 'viz/choice/test_gallery.c', dependencies: [made_facts, models, check_dep], link_args: quick_link),
   protocol: 'tap', suite: ['quick', 'sanitizers'])
 
 
 # Computes the reference figures of results/pbs again.
-test_pbs_table = executable('models_test_pbs_table', 'models/test_pbs_table.c', dependencies: [wars, scenarios, check_dep])
+test_pbs_table = executable('models_test_pbs_table', 'models/test_pbs_table.c', dependencies: [wars, scenarios, check_dep], link_args: quick_link)
 test('models-test_pbs_table', test_pbs_table, protocol: 'tap', suite: 'full',
   env: {'TEST_ROOT': meson.current_source_dir()})
 
 # Pictures and reports of real runs. The quick ones each show something different: a partition, a violation, regions, a
 # queue.
-test_scenarios = executable('viz_pictures_test_scenarios', 'viz/pictures/test_scenarios.c', dependencies: [made_facts, models])
+test_scenarios = executable('viz_pictures_test_scenarios', 'viz/pictures/test_scenarios.c', dependencies: [made_facts, models], link_args: quick_link)
 pictured = files('../scenarios/raft/leader-partition.json', '../scenarios/raft/vote-not-durable.json',
-  '../scenarios/raft/five-regions.json', '../scenarios/raft/rolling-restart.json', '../scenarios/station/md1.json')
+  '../scenarios/raft/five-regions.json', '../scenarios/station/md1.json')
 test('viz-scenarios', test_scenarios, args: pictured, protocol: 'tap', suite: 'slow')
 # Scenarios in folders that are added later are included.
 foreach part : range(1, 5)
@@ -438,7 +443,7 @@ test('runs-audit-table-all', find_program('runs/audit/table'), args: [spacelike,
 
 # The event queue compared with its reference.
 test_queue_reference = executable('runs_test_queue_reference', 'runs/test_queue_reference.c',
-  dependencies: [simulator, models])
+  dependencies: [simulator, models], link_args: quick_link)
 test('runs-test_queue_reference', test_queue_reference, args: [files('data/runs/hashes.txt'), scenarios_folder], protocol: 'tap',
   suite: 'full')
 
@@ -653,7 +658,7 @@ foreach name : ['study/sweep/parallel', 'slurm/run']
 endforeach
 
 # How often a comparison with a baseline is wrong. You can pass other scenarios by hand; each takes a minute or two.
-baseline_rates = executable('study_baseline_rates', 'study/baseline/baseline_rates.c', dependencies: [simulator, models])
+baseline_rates = executable('study_baseline_rates', 'study/baseline/baseline_rates.c', dependencies: [simulator, models], link_args: quick_link)
 test('study-baseline_rates', baseline_rates, protocol: 'tap', suite: 'full',
   args: files('../scenarios/balancer/fork-join.json', '../scenarios/quorum/slow-replica.json',
     '../scenarios/raft/disruptive-server.json'))
@@ -686,19 +691,19 @@ test('source-analysis-new', find_program('source/analysis'), args: ['--build', m
 test('source-linting', find_program('source/linting'), args: meson.project_build_root(), protocol: 'tap', suite: 'lint', is_parallel: false) # both fetch tsc
 # Reads damaged copies of the given scenarios, for a limited number of rounds; with clang,
 # -Dc_args=-DFUZZ_WITH_LIBFUZZER and -fsanitize=fuzzer, libFuzzer drives it instead.
-fuzz_scenario = executable('fuzz_scenario', ['fuzz/fuzz_scenario.c', 'fuzz/mutate.c'], dependencies: fake_model)
+fuzz_scenario = executable('fuzz_scenario', ['fuzz/fuzz_scenario.c', 'fuzz/mutate.c'], dependencies: fake_model, link_args: quick_link)
 seeds = files('data/scenario/everything.json', 'data/scenario/over.json', 'data/scenario/base.json', 'data/scenario/guesses.json')
 test('fuzz-scenario', fuzz_scenario, args: seeds, protocol: 'tap', suite: ['quick', 'sanitizers'])
 test('fuzz-scenario-long', fuzz_scenario, args: seeds, protocol: 'tap', suite: 'full',
   env: {'FUZZ_ROUNDS': '100000'})
-fuzz_text = executable('fuzz_text', ['fuzz/fuzz_text.c', 'fuzz/mutate.c'], dependencies: formats)
+fuzz_text = executable('fuzz_text', ['fuzz/fuzz_text.c', 'fuzz/mutate.c'], dependencies: formats, link_args: quick_link)
 test('fuzz-text', fuzz_text, protocol: 'tap', suite: ['quick', 'sanitizers'])
 test('fuzz-text-long', fuzz_text, protocol: 'tap', suite: 'full', env: {'FUZZ_ROUNDS': '1000000'})
-fuzz_round_trips = executable('fuzz_round_trips', ['fuzz/fuzz_round_trips.c', 'fuzz/mutate.c'], dependencies: fake_model)
+fuzz_round_trips = executable('fuzz_round_trips', ['fuzz/fuzz_round_trips.c', 'fuzz/mutate.c'], dependencies: fake_model, link_args: quick_link)
 test('fuzz-round_trips', fuzz_round_trips, protocol: 'tap', suite: ['quick', 'sanitizers'])
 test('fuzz-round_trips-long', fuzz_round_trips, protocol: 'tap', suite: 'full', env: {'FUZZ_ROUNDS': '100000'})
 if has_extensions # it also reads reproductions
-  fuzz_stored = executable('fuzz_stored', ['fuzz/fuzz_stored.c', 'fuzz/mutate.c'], dependencies: [viz, simulator, models, gsl])
+  fuzz_stored = executable('fuzz_stored', ['fuzz/fuzz_stored.c', 'fuzz/mutate.c'], dependencies: [viz, simulator, models, gsl], link_args: quick_link)
   samples = [meson.current_source_dir() / 'data/released', meson.current_source_dir() / 'data/newest', meson.current_source_dir() / 'data/inputs']
   test('fuzz-stored', fuzz_stored, args: samples, protocol: 'tap', suite: 'quick')
   test('fuzz-stored-long', fuzz_stored, args: samples, protocol: 'tap', suite: 'full', env: {'FUZZ_ROUNDS': '20000'})
@@ -709,12 +714,15 @@ test('fuzz-fuzz_programs-long', find_program('fuzz/fuzz_programs'), args: [space
 if has_extensions
   subdir('ext')
 endif
+# The tests that take more rounds or rows with TEST_ALL.
+take_all = ['ext/workbench/test_edit', 'ext/workbench/test_walk', 'inputs/test_graph', 'models/test_pbs', 'models/test_raft_random_faults',
+  'viz/window/test_player', 'viz/window/test_race', 'viz/window/test_story']
 foreach name, row : units
   program = executable(name.underscorify(), name + '.c', dependencies: row[1] + [check_dep, gsl],
     link_args: quick_link, override_options: quick_compile)
   test(name.replace('/', '-'), program, protocol: 'tap', suite: row[0].split(),
     env: {'TEST_ROOT': meson.current_source_dir()})
-  if name in ['ext/workbench/test_edit', 'ext/workbench/test_walk']
+  if name in take_all
     test(name.replace('/', '-') + '-all', program, protocol: 'tap', suite: 'full',
       env: {'TEST_ROOT': meson.current_source_dir(), 'TEST_ALL': '1', 'CK_DEFAULT_TIMEOUT': '600'})
   endif

@@ -36,10 +36,10 @@ made_records_lib = static_library('made_records',
 made_records = declare_dependency(link_with: made_records_lib, dependencies: [models, base])
 test('ext-models-rpc-test_schemas',
   executable('models_rpc_test_schemas', 'models/rpc/test_schemas.c', dependencies: [made_records, formats, check_dep],
-    c_args: '-DSTORED_TABLE="@0@"'.format(meson.project_source_root() / 'sim/ext/models/command/schemas.inc')),
+    c_args: '-DSTORED_TABLE="@0@"'.format(meson.project_source_root() / 'sim/ext/models/command/schemas.inc'), link_args: quick_link),
   protocol: 'tap', suite: ['quick', 'sanitizers'])
 test('ext-models-rpc-test_reading',
-  executable('models_rpc_test_reading', 'models/rpc/test_reading.c', dependencies: [made_records, check_dep]),
+  executable('models_rpc_test_reading', 'models/rpc/test_reading.c', dependencies: [made_records, check_dep], link_args: quick_link),
   protocol: 'tap', suite: 'quick')
 foreach name, package : {
   'cjson': 'libcjson', 'msgpack': 'msgpack', 'thrift': 'thrift_c_glib', 'protobuf': 'libprotobuf-c', 'avro': 'avro-c',
@@ -51,7 +51,7 @@ foreach name, package : {
       test(title,
         executable('models_rpc_test_libraries_' + format,
           ['models/rpc/test_libraries.c', 'models/rpc/libraries' / name + '.c'],
-          c_args: '-DLIBRARY=library_' + format, dependencies: [made_records, library, check_dep]),
+          c_args: '-DLIBRARY=library_' + format, dependencies: [made_records, library, check_dep], link_args: quick_link),
         protocol: 'tap', suite: ['quick', 'sanitizers'])
     else
       test(title, find_program('printf'), args: '1..1\nok 1 - @0@ # SKIP the build lacks @1@\n'.format(format, package),
@@ -71,7 +71,7 @@ test('ext-models-transactions-test_values',
   protocol: 'tap', suite: ['quick', 'sanitizers'])
 
 # Exploration of all event orders: its shortcuts must not miss any state. The full suite also has larger limits.
-test_explore = executable('search_test_explore', 'explore/test_explore.c', dependencies: [simulator, models, check_dep])
+test_explore = executable('search_test_explore', 'explore/test_explore.c', dependencies: [simulator, models, check_dep], link_args: quick_link)
 test('ext-explore-test_explore', test_explore, protocol: 'tap', suite: ['slow', 'sanitizers'])
 test('ext-explore-test_explore-wide', test_explore, protocol: 'tap', suite: 'full', env: {'EXPLORE_ALL': '1'})
 test('ext-programs-real_etcd', find_program('programs/real_etcd'), args: spacelike, protocol: 'tap', suite: 'full')
@@ -199,15 +199,15 @@ test('ext-capacity-designs', find_program('capacity/designs'), args: spacelike, 
 test('ext-capacity-feeds', find_program('capacity/feeds'), args: spacelike, protocol: 'tap', suite: 'strict')
 test('ext-capacity-feeds-starter', find_program('capacity/feeds'), args: [spacelike, '--starter'], protocol: 'tap', suite: 'full')
 test('ext-capacity', find_program('capacity/capacity'), args: spacelike, protocol: 'tap', suite: 'strict')
-fuzz_service = executable('fuzz_service', ['fuzz/fuzz_service.c', '../fuzz/mutate.c'], dependencies: [simulator, models])
+fuzz_service = executable('fuzz_service', ['fuzz/fuzz_service.c', '../fuzz/mutate.c'], dependencies: [simulator, models], link_args: quick_link)
 every_step = files('../data/service/everything.json')
 test('fuzz-service', fuzz_service, args: every_step, protocol: 'tap', suite: ['quick', 'sanitizers'], priority: 5)
 test('fuzz-service-long', fuzz_service, args: every_step, protocol: 'tap', suite: 'full',
   env: {'FUZZ_ROUNDS': '100000'})
 test('ext-learn-traces-test_spans_read',
-  executable('learn_traces_test_spans_read', 'learn/traces/test_spans_read.c', dependencies: [simulator, models]),
+  executable('learn_traces_test_spans_read', 'learn/traces/test_spans_read.c', dependencies: [simulator, models], link_args: quick_link),
   args: files('../data/learned/sdk-otlp.jsonl', '../data/learned/sdk-zipkin.json', '../data/learned/zipkin-shared.json'), protocol: 'tap', suite: ['quick', 'sanitizers'])
-fuzz_measured = executable('fuzz_measured', ['fuzz/fuzz_measured.c', '../fuzz/mutate.c'], dependencies: [simulator, models])
+fuzz_measured = executable('fuzz_measured', ['fuzz/fuzz_measured.c', '../fuzz/mutate.c'], dependencies: [simulator, models], link_args: quick_link)
 measurements = []
 foreach name : ['learned/jaeger.json', 'learned/otlp.json', 'learned/own-lines.json', 'measured/k6.csv', 'measured/k6.json',
                 'measured/latencies.hlog', 'measured/percentiles.hgrm', 'measured/prometheus-buckets.json',
@@ -222,15 +222,15 @@ endforeach
 test('fuzz-measured', fuzz_measured, args: measurements, protocol: 'tap', suite: ['quick', 'sanitizers'], priority: 5)
 test('fuzz-measured-long', fuzz_measured, args: measurements, protocol: 'tap', suite: 'full',
   env: {'FUZZ_ROUNDS': '20000'})
-filled_list = executable('filled_list', 'programs/filled_list.c', dependencies: [simulator, models])
+filled_list = executable('filled_list', 'programs/filled_list.c', dependencies: [simulator, models], link_args: quick_link)
 test('ext-programs-compose_meaning', find_program('programs/compose_meaning'), args: [spacelike, filled_list], protocol: 'tap', suite: 'quick')
-fuzz_manifests = executable('fuzz_manifests', ['fuzz/fuzz_manifests.c', '../fuzz/mutate.c'], dependencies: [simulator, models])
+fuzz_manifests = executable('fuzz_manifests', ['fuzz/fuzz_manifests.c', '../fuzz/mutate.c'], dependencies: [simulator, models], link_args: quick_link)
 manifests = files('../../docs/samples/compose.yaml', '../data/manifests/kubectl.json', '../../docs/samples/shop.yaml',
   '../data/application/compose.yaml', '../data/application/Dockerfile')
 test('fuzz-manifests', fuzz_manifests, args: manifests, protocol: 'tap', suite: ['quick', 'sanitizers'])
 test('fuzz-manifests-long', fuzz_manifests, args: manifests, protocol: 'tap', suite: 'full',
   priority: 5, env: {'FUZZ_ROUNDS': '30000'})
-fuzz_history = executable('fuzz_history', 'fuzz/fuzz_history.c', dependencies: checks)
+fuzz_history = executable('fuzz_history', 'fuzz/fuzz_history.c', dependencies: checks, link_args: quick_link)
 histories_of_others = []
 foreach name : ['syntax.edn', 'list-g1c.edn', 'rw-update-skew.edn', 'queue-repeated.edn', 'kv-good.txt', 'cas-good.json',
                 'multi-register-good.edn', 'set-full-stale.edn', 'bank-nil.edn', 'long-fork.edn', 'ops-good.csv',

@@ -2,13 +2,15 @@
 #ifndef TESTS_FUZZ_ROUNDS_H
 #define TESTS_FUZZ_ROUNDS_H
 
+#include "tests/support/amount.h"
+
 #include <stdint.h>
 #include <stdlib.h>
 
-static inline uint64_t rounds_count(uint64_t usual) {
+static inline uint64_t rounds_count(uint32_t usual) {
     const char *asked = getenv("FUZZ_ROUNDS");
     if (asked == NULL) {
-        return usual;
+        return amount_of_rounds(usual);
     }
     return strtoull(asked, NULL, 10) / (getenv("SPACELIKE_TURN") != NULL ? 10 : 1);
 }

@@ -6,6 +6,7 @@
 #include "tests/measure/made.h"
 #ifndef CORE_ALONE
 #include "sim/ext/models/measure/admitted_requests.h"
+#include "tests/support/amount.h"
 #endif
 
 #include <math.h>
@@ -253,7 +254,7 @@ static void expect_outages(const struct filter *filter, const struct scope *scop
 START_TEST(operations_and_outages_are_counted) {
     static const enum operation_kind kinds[] = {OP_READ, OP_READ, OP_WRITE, OP_RECEIVE};
     struct draw draw = draw_at(draw_key(3, DRAW_TEST, 1), 0);
-    for (int round = 0; round < ROUNDS; round++) {
+    for (uint32_t round = 0; round < amount_of_rounds(ROUNDS); round++) {
         begin();
         add_operations(&draw, kinds, 4);
         int64_t first = draw_between(&draw, 1, 100), second = first + draw_between(&draw, 1, 100),
@@ -301,7 +302,7 @@ static uint32_t count_let_in_before(uint32_t last, sim_time per) {
 START_TEST(each_user_has_a_limit) {
     static const enum operation_kind kinds[] = {OP_REQUEST};
     struct draw draw = draw_at(draw_key(4, DRAW_TEST, 1), 0);
-    for (int round = 0; round < ROUNDS; round++) {
+    for (uint32_t round = 0; round < amount_of_rounds(ROUNDS); round++) {
         begin();
         add_operations(&draw, kinds, 1);
         const struct limit_config limit = {(uint32_t)draw_between(&draw, 1, 6), draw_between(&draw, 10, 50) * MS};

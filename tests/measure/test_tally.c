@@ -2,6 +2,7 @@
 #include "sim/base/compare.h"
 #include "sim/base/draw.h"
 #include "sim/measure/tally.h"
+#include "tests/support/amount.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -116,8 +117,10 @@ static Suite *make_suite(void) {
     tcase_set_timeout(tests, 60);
     tcase_add_loop_test(tests, quantiles_are_exact_up_to_the_limit_and_within_a_thousandth_beyond, 0, 6);
     tcase_add_loop_test(tests, outages_survive_when_calm_times_are_forgotten, 0, 3);
-    tcase_add_test(tests, memory_does_not_grow_with_the_length);
     tcase_add_test(tests, a_level_is_divided_at_borders);
+    if (!amount_is_few()) {
+        tcase_add_test(tests, memory_does_not_grow_with_the_length);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

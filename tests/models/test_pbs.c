@@ -4,6 +4,7 @@
 #include "models/registry.h"
 #include "sim/run/run.h"
 #include "tests/models/wars.h"
+#include "tests/support/amount.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -64,11 +65,12 @@ static const struct column {
     const char *file;
     int system, r, w;
 } columns[] = {
-    {"pbs.json", WARS_SSD, 1, 1},       {"pbs.json", WARS_SSD, 2, 1},       {"pbs.json", WARS_SSD, 3, 1},
-    {"pbs.json", WARS_SSD, 1, 3},       {"pbs-disk.json", WARS_DISK, 1, 1}, {"pbs-disk.json", WARS_DISK, 1, 2},
-    {"pbs-disk.json", WARS_DISK, 2, 1}, {"pbs-disk.json", WARS_DISK, 1, 3}, {"pbs-ymmr.json", WARS_YMMR, 1, 1},
-    {"pbs-ymmr.json", WARS_YMMR, 2, 1}, {"pbs-wan.json", WARS_WAN, 1, 1},   {"pbs-wan.json", WARS_WAN, 2, 1},
+    {"pbs.json", WARS_SSD, 1, 3},       {"pbs-disk.json", WARS_DISK, 1, 1}, {"pbs-ymmr.json", WARS_YMMR, 2, 1},
+    {"pbs-wan.json", WARS_WAN, 1, 1},   {"pbs.json", WARS_SSD, 1, 1},       {"pbs.json", WARS_SSD, 2, 1},
+    {"pbs.json", WARS_SSD, 3, 1},       {"pbs-disk.json", WARS_DISK, 1, 2}, {"pbs-disk.json", WARS_DISK, 2, 1},
+    {"pbs-disk.json", WARS_DISK, 1, 3}, {"pbs-ymmr.json", WARS_YMMR, 1, 1}, {"pbs-wan.json", WARS_WAN, 2, 1},
 };
+enum { USUAL_COLUMNS = 4 }; /* one of each system; TEST_ALL takes the others too */
 
 START_TEST(the_store_follows_the_model_of_the_paper) {
     const struct column *column = &columns[_i];
@@ -140,7 +142,8 @@ END_TEST
 static Suite *make_suite(void) {
     Suite *suite = suite_create("pbs");
     TCase *tests = tcase_create("wars");
-    tcase_add_loop_test(tests, the_store_follows_the_model_of_the_paper, 0, sizeof columns / sizeof columns[0]);
+    tcase_add_loop_test(tests, the_store_follows_the_model_of_the_paper, 0,
+                        amount_is_all() ? sizeof columns / sizeof columns[0] : USUAL_COLUMNS);
     tcase_add_loop_test(tests, a_read_misses_the_last_k_writes_as_often_as_partial_quorums_miss_one_another, 0,
                         sizeof sizes / sizeof sizes[0]);
     suite_add_tcase(suite, tests);

@@ -2,6 +2,7 @@
  * invariant. */
 #include "sim/check/checks.h"
 #include "tests/models/raft_random_faults.h"
+#include "tests/support/amount.h"
 #include "tests/support/check_main.h"
 
 enum { SEEDS = 300, SEEDS_A_TEST = 20 };
@@ -165,7 +166,8 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("raft under random faults");
     TCase *cases = tcase_create("random faults");
     tcase_set_timeout(cases, 60);
-    tcase_add_loop_test(cases, correct_raft_survives_random_faults, 0, SEEDS / SEEDS_A_TEST);
+    tcase_add_loop_test(cases, correct_raft_survives_random_faults, 0,
+                        (amount_is_all() ? SEEDS : SEEDS / 5) / SEEDS_A_TEST);
     tcase_add_loop_test(cases, correct_raft_survives_torn_writes_and_full_disks, 0, 3);
     tcase_add_test(cases, correct_raft_survives_torn_writes_with_snapshots);
     tcase_add_test(cases, torn_write_leaves_no_snapshot_before_another_log);

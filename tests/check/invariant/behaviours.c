@@ -5,6 +5,7 @@
 #include "tests/check/invariant/behaviours.h"
 
 #include "sim/base/hash.h"
+#include "tests/support/amount.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -98,7 +99,7 @@ static bool catches(const struct specification *specification, int guard) {
 
 int main(int count, char **arguments) {
     const struct specification *const all[] = {&raft_specification, &paxos_specification};
-    const uint64_t behaviours = count > 1 ? strtoull(arguments[1], NULL, 10) : 1000;
+    const uint64_t behaviours = amount_of_rounds(count > 1 ? (uint32_t)strtoul(arguments[1], NULL, 10) : 1000);
     int cases = 0;
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
         const bool is_fair = accuses_none(all[i], behaviours);

@@ -2,6 +2,7 @@
  * others. */
 #include "sim/check/linear/linear.h"
 #include "tests/check/histories.h"
+#include "tests/support/amount.h"
 
 #include "tests/support/check_main.h"
 
@@ -34,7 +35,7 @@ static struct histories_shape draw_shape(struct draw *draw, uint32_t operations,
 }
 
 START_TEST(linearizable_by_construction_is_never_accused) {
-    for (uint64_t i = 0; i < 6000; i++) {
+    for (uint64_t i = 0; i < amount_of_rounds(6000); i++) {
         struct draw draw = draw_at(draw_key(1, DRAW_TEST, 1), i);
         struct histories_shape shape = draw_shape(&draw, 30, 1 + (uint32_t)draw_below(&draw, 3));
         shape.info_percent = shape.kinds == REGISTER || shape.kinds == CAS_REGISTER ? shape.info_percent : 8;
@@ -73,7 +74,7 @@ static void mutate(struct draw *draw) {
 
 START_TEST(verdicts_equal_those_of_brute_force) {
     uint32_t held = 0, broke = 0;
-    for (uint64_t i = 0; i < 40000; i++) {
+    for (uint64_t i = 0; i < amount_of_rounds(40000); i++) {
         struct draw draw = draw_at(draw_key(1, DRAW_TEST, 2), i);
         struct histories_shape shape = draw_shape(&draw, 1 + (uint32_t)draw_below(&draw, 7), 1);
         histories_make(&history, &shape, &draw);
@@ -87,8 +88,8 @@ START_TEST(verdicts_equal_those_of_brute_force) {
         held += expected;
         broke += !expected;
     }
-    ck_assert_uint_gt(held, 10000); /* both verdicts occurred often */
-    ck_assert_uint_gt(broke, 9000);
+    ck_assert_uint_gt(held, amount_of_rounds(10000)); /* both verdicts occurred often */
+    ck_assert_uint_gt(broke, amount_of_rounds(9000));
 }
 END_TEST
 
@@ -112,7 +113,7 @@ static void cut_before(struct history *cut, const struct linear_witness *witness
 START_TEST(prefix_of_a_violation_is_the_smallest) {
     struct history cut = {.arena = &arena};
     uint32_t judged = 0;
-    for (uint64_t i = 0; i < 20000; i++) {
+    for (uint64_t i = 0; i < amount_of_rounds(20000); i++) {
         struct draw draw = draw_at(draw_key(1, DRAW_TEST, 3), i);
         struct histories_shape shape = draw_shape(&draw, 9, 1);
         histories_make(&history, &shape, &draw);
@@ -129,7 +130,7 @@ START_TEST(prefix_of_a_violation_is_the_smallest) {
         }
         linear_witness_free(&witness);
     }
-    ck_assert_uint_gt(judged, 4000);
+    ck_assert_uint_gt(judged, amount_of_rounds(4000));
 }
 END_TEST
 
@@ -193,7 +194,7 @@ static bool needs_all(struct history *cut, const struct linear_witness *witness)
 START_TEST(operations_in_conflict_are_enough_and_all_needed) {
     struct history cut = {.arena = &arena};
     uint32_t judged = 0;
-    for (uint64_t i = 0; i < 3000; i++) {
+    for (uint64_t i = 0; i < amount_of_rounds(3000); i++) {
         struct draw draw = draw_at(draw_key(1, DRAW_TEST, 5), i);
         struct histories_shape shape = draw_shape(&draw, 6, 1);
         shape.kinds = i % 2 == 0 ? REGISTER : CAS_REGISTER;
@@ -209,7 +210,7 @@ START_TEST(operations_in_conflict_are_enough_and_all_needed) {
         }
         linear_witness_free(&witness);
     }
-    ck_assert_uint_gt(judged, 300);
+    ck_assert_uint_gt(judged, amount_of_rounds(300));
 }
 END_TEST
 

@@ -3,6 +3,7 @@
 
 #include "models/registry.h"
 #include "sim/base/hash.h"
+#include "tests/support/amount.h"
 
 #include "tests/support/check_main.h"
 
@@ -110,16 +111,16 @@ static const struct {
     {paxos, {.operations = 1, .losses = 1}},
     {raft, {.timeouts = 1, .crashes = 1, .losses = 1}},
     {two_phase, {.operations = 1, .crashes = 1}},
-    {paxos, {.operations = 1, .duplicates = 1}},
     {raft, {.timeouts = 1, .duplicates = 1}},
     /* the remaining cases run only with EXPLORE_ALL */
+    {paxos, {.operations = 1, .duplicates = 1}},
     {paxos, {.operations = 1, .losses = 1, .crashes = 2}},
     {raft, {.timeouts = 2}},
     {raft, {.timeouts = 1, .changes = 1}},
     {raft, {.timeouts = 1, .crashes = 2, .losses = 1}},
     {two_phase, {.operations = 1, .timeouts = 1, .crashes = 1, .losses = 1}},
 };
-enum { QUICK = 5 };
+enum { QUICK = 4 };
 
 START_TEST(what_saves_work_loses_no_sight) {
     static const uint32_t without[] = {0, EXPLORE_ORDERS, EXPLORE_COVERED, EXPLORE_IGNORED, EXPLORE_EQUALS, UINT32_MAX};
@@ -326,18 +327,21 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("explore");
     TCase *tests = tcase_create("explore");
     int count = getenv("EXPLORE_ALL") != NULL ? sizeof small / sizeof small[0] : QUICK;
-    tcase_add_loop_test(tests, what_saves_work_loses_no_sight, 0, count);
-    tcase_add_test(tests, a_model_that_does_not_say_what_counts_loses_no_sight);
-    tcase_add_test(tests, leaving_out_equal_orders_loses_no_state);
     tcase_add_test(tests, another_order_of_ties_changes_nothing);
     tcase_add_loop_test(tests, what_only_takes_time_or_comes_by_chance_changes_nothing, 0, 2);
     tcase_add_loop_test(tests, right_rules_hold_and_a_broken_one_fails_in_the_fewest_steps, 0,
-                        sizeof rules / sizeof rules[0]);
-    tcase_add_loop_test(tests, predictions_take_the_same_steps_as_the_world, 0, sizeof predicted / sizeof predicted[0]);
-    tcase_add_test(tests, the_search_goes_on_after_a_wrong_prediction);
-    tcase_add_test(tests, a_team_tells_the_same_failure_as_one_process);
-    tcase_add_test(tests, a_team_stops_soon_after_the_limit);
+                        amount_is_few() ? 1 : sizeof rules / sizeof rules[0]);
+    tcase_add_loop_test(tests, predictions_take_the_same_steps_as_the_world, 0,
+                        amount_is_few() ? 1 : sizeof predicted / sizeof predicted[0]);
     tcase_add_test(tests, it_says_when_not_all_was_tried);
+    if (!amount_is_few()) {
+        tcase_add_loop_test(tests, what_saves_work_loses_no_sight, 0, count);
+        tcase_add_test(tests, a_model_that_does_not_say_what_counts_loses_no_sight);
+        tcase_add_test(tests, leaving_out_equal_orders_loses_no_state);
+        tcase_add_test(tests, the_search_goes_on_after_a_wrong_prediction);
+        tcase_add_test(tests, a_team_tells_the_same_failure_as_one_process);
+        tcase_add_test(tests, a_team_stops_soon_after_the_limit);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

@@ -9,6 +9,7 @@
 #include "sim/ext/models/check/counters.h"
 #include "sim/ext/models/check/unique_ids.h"
 #include "tests/check/ended.h"
+#include "tests/support/amount.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -266,10 +267,11 @@ static enum verdict judge_edn(const struct text *edn, const struct judge_options
 }
 
 START_TEST(simulated_and_recorded_checks_agree) {
+    const uint32_t rounds = amount_of_rounds(ROUNDS);
     uint32_t held = 0, violated = 0;
     ended_begin(NULL);
     ended_finish();
-    for (uint64_t round = 0; round < ROUNDS; round++) {
+    for (uint64_t round = 0; round < rounds; round++) {
         struct text edn = {0};
         draw = draw_at(draw_key(1, DRAW_TEST, (uint64_t)_i), round);
         ended_clear();
@@ -285,8 +287,8 @@ START_TEST(simulated_and_recorded_checks_agree) {
         violated += simulated == VERDICT_VIOLATED;
         text_free(&edn);
     }
-    ck_assert_uint_gt(held, ROUNDS / 10); /* agreement means little unless both verdicts are common */
-    ck_assert_uint_gt(violated, ROUNDS / 10);
+    ck_assert_uint_gt(held, rounds / 10); /* agreement means little unless both verdicts are common */
+    ck_assert_uint_gt(violated, rounds / 10);
     ended_free();
 }
 END_TEST

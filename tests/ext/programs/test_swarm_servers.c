@@ -1,4 +1,5 @@
 /* The faults that hunts draw for real servers. Nothing is run. */
+#include "tests/support/amount.h"
 #include "tests/support/check_main.h"
 
 #include "models/ext/program/model.h"
@@ -316,18 +317,20 @@ END_TEST
 static Suite *make_suite(void) {
     Suite *suite = suite_create("faults for real servers");
     TCase *cases = tcase_create("drawn");
-    tcase_add_loop_test(cases, faults_come_when_servers_are_ready_and_leave_time_to_recover, 0, 4);
     tcase_add_test(cases, a_costly_start_is_followed_by_more_rounds);
     tcase_add_test(cases, restarts_count_towards_the_cost_of_a_run);
     tcase_add_loop_test(cases, outages_last_from_milliseconds_to_minutes_if_idling_is_cheap, 0, 2);
     tcase_add_test(cases, faults_wait_only_for_calls_that_occur_and_clients_never_go_down);
-    tcase_add_test(cases, any_four_seeds_have_a_power_failure_and_a_long_partition);
     tcase_add_test(cases, faults_aim_at_the_leader_only_if_a_program_names_it);
     tcase_add_test(cases, a_short_application_gets_long_outages_and_some_cover_a_full_hour);
-    tcase_add_test(cases, outages_have_each_length_moment_and_second_fault);
     tcase_add_loop_test(cases, some_seeds_strike_the_last_request, 0, 2);
     tcase_add_test(cases, every_fifth_seed_keeps_the_own_faults_and_makes_none_earlier);
     tcase_add_test(cases, second_faults_aim_at_handshakes_elections_and_catching_up);
+    if (!amount_is_few()) {
+        tcase_add_test(cases, outages_have_each_length_moment_and_second_fault);
+        tcase_add_test(cases, any_four_seeds_have_a_power_failure_and_a_long_partition);
+        tcase_add_loop_test(cases, faults_come_when_servers_are_ready_and_leave_time_to_recover, 0, 4);
+    }
     suite_add_tcase(suite, cases);
     return suite;
 }

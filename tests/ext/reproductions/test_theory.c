@@ -1,5 +1,6 @@
 /* Closed forms, compared with published figures and with each other. */
 #include "sim/ext/reproductions/statistics/theory.h"
+#include "tests/support/amount.h"
 
 #include <math.h>
 
@@ -123,17 +124,18 @@ END_TEST
  * a library. */
 START_TEST(every_form_answers_within_its_ranges) {
     const struct theory *theory = &theories[_i];
+    const uint32_t points = amount_is_few() ? 2 : 3; /* the upper ends take the longest */
     uint32_t count = 0, combinations = 1;
     for (; theory->arguments[count] != NULL; count++) {
         ck_assert_msg(theory_range(theory->arguments[count]) != NULL, "%s", theory->arguments[count]);
-        combinations *= 3;
+        combinations *= points;
     }
     for (uint32_t c = 0; c < combinations; c++) {
         double arguments[THEORY_MOST_ARGUMENTS] = {0};
-        for (uint32_t i = 0, rest = c; i < count; i++, rest /= 3) {
+        for (uint32_t i = 0, rest = c; i < count; i++, rest /= points) {
             const struct theory_range *range = theory_range(theory->arguments[i]);
             double between = range->is_whole ? range->low + 2 : range->low + (range->high - range->low) / 3;
-            arguments[i] = rest % 3 == 0 ? range->low : rest % 3 == 1 ? between : range->high;
+            arguments[i] = rest % points == 0 ? range->low : rest % points == 1 ? between : range->high;
             ck_assert(theory_is_within(range, arguments[i]));
         }
         double value = theory->value(arguments);

@@ -1,6 +1,7 @@
 /* The picture of a change's effects: it shows the seconds in which the change mattered, and nothing if it did not. */
 #include "models/registry.h"
 #include "sim/run/run.h"
+#include "tests/support/amount.h"
 #include "tests/support/check_main.h"
 #include "viz/charts/charts.h"
 
@@ -105,9 +106,11 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("before_after");
     TCase *tests = tcase_create("before_after");
     tcase_add_test(tests, the_seconds_after_the_crash_are_shown);
-    tcase_add_test(tests, equal_runs_have_no_picture);
     tcase_add_test(tests, a_run_that_is_only_slower_has_a_picture);
-    tcase_add_test(tests, unfinished_operations_are_no_difference);
+    if (!amount_is_few()) {
+        tcase_add_test(tests, equal_runs_have_no_picture);
+        tcase_add_test(tests, unfinished_operations_are_no_difference);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

@@ -2,6 +2,7 @@
 #include "models/registry.h"
 #include "sim/format/json.h"
 #include "sim/scenario/source.h"
+#include "tests/support/amount.h"
 #include "tests/support/check_main.h"
 #include "viz/ext/workbench/board.h"
 #include "viz/ext/workbench/question.h"
@@ -445,21 +446,23 @@ static Suite *make_suite(void) {
     tcase_set_timeout(tests, 60);
     tcase_add_loop_test(tests, an_overload_is_never_good, 0, 2);
     tcase_add_test(tests, the_missed_goal_leads_with_its_number_and_occasion);
-    tcase_add_test(tests, a_crashed_consumer_counts_clicks_twice);
-    tcase_add_loop_test(tests, a_question_about_time_gets_a_guess_in_time, 0, 2);
     tcase_add_test(tests, a_list_that_nobody_takes_from_is_no_backlog);
-    tcase_add_test(tests, a_hot_key_is_the_cause_of_a_delay);
-    tcase_add_test(tests, each_figure_says_its_time);
-    tcase_add_test(tests, the_leader_s_fault_is_blamed_and_not_a_later_one);
-    tcase_add_test(tests, boxes_arrows_and_steps_have_the_scenario_s_numbers);
     tcase_add_test(tests, an_election_opens_the_run_and_plays_slowly);
-    tcase_add_test(tests, a_picture_comes_while_the_run_goes_on);
     tcase_add_test(tests, the_timeline_has_an_axis_and_words_for_each_slice);
     tcase_add_test(tests, the_timeline_has_the_lanes_of_the_plots);
-    tcase_add_test(tests, a_followed_request_comes_from_the_users_and_its_reply_is_no_failure);
-    tcase_add_test(tests, a_goal_that_has_not_moved_is_not_listed);
-    tcase_add_test(tests, a_late_crash_is_told_by_its_stop);
-    tcase_add_test(tests, another_seed_is_rarely_a_result);
+    if (!amount_is_few()) {
+        tcase_add_test(tests, a_crashed_consumer_counts_clicks_twice);
+        tcase_add_test(tests, boxes_arrows_and_steps_have_the_scenario_s_numbers);
+        tcase_add_test(tests, a_picture_comes_while_the_run_goes_on);
+        tcase_add_test(tests, a_followed_request_comes_from_the_users_and_its_reply_is_no_failure);
+        tcase_add_test(tests, another_seed_is_rarely_a_result);
+        tcase_add_test(tests, the_leader_s_fault_is_blamed_and_not_a_later_one);
+        tcase_add_test(tests, a_hot_key_is_the_cause_of_a_delay);
+        tcase_add_test(tests, each_figure_says_its_time);
+        tcase_add_loop_test(tests, a_question_about_time_gets_a_guess_in_time, 0, 2);
+        tcase_add_test(tests, a_late_crash_is_told_by_its_stop);
+        tcase_add_test(tests, a_goal_that_has_not_moved_is_not_listed);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

@@ -4,6 +4,7 @@
 #include "sim/base/memory.h"
 #include "tests/ext/workbench/drawing.h"
 #include "tests/models/whole_run.h"
+#include "tests/support/amount.h"
 #include "tests/support/check_main.h"
 
 #include <glob.h>
@@ -314,7 +315,7 @@ START_TEST(each_shipped_scenario_has_an_outline_and_keeps_its_text) {
     size_t folder = strlen(drawing.path) - strlen("course.json");
     char *pattern = memory_format("%.*s*/*.json*", (int)folder, drawing.path);
     ck_assert_int_eq(glob(pattern, 0, NULL, &found), 0);
-    for (size_t i = 0; i < found.gl_pathc; i += getenv("TEST_ALL") != NULL ? 1 : 7) {
+    for (size_t i = 0; i < found.gl_pathc; i += amount_is_all() ? 1 : amount_is_few() ? 49 : 7) {
         if (model_lacks(&lr_model) != NULL &&
             strncmp(found.gl_pathv[i] + folder, "libraft/", strlen("libraft/")) == 0) {
             continue;
@@ -381,14 +382,10 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("edits");
     TCase *tests = tcase_create("edits");
     tcase_add_checked_fixture(tests, NULL, close_drawing);
-    tcase_add_test(tests, a_url_shortener_is_drawn_broken_and_repaired);
-    tcase_add_test(tests, a_service_can_do_without_its_cache);
-    tcase_add_test(tests, a_checkout_loses_orders_and_then_charges_twice);
     tcase_add_test(tests, a_copy_starts_with_the_rows_of_its_original);
     tcase_add_test(tests, a_step_changes_its_verb_and_reads_a_list);
     tcase_add_test(tests, boxes_can_come_before_their_arrows);
-    tcase_add_test(tests, an_outbox_keeps_the_message_of_a_crashed_server);
-    tcase_add_loop_test(tests, a_lost_update_is_a_goal_and_has_three_repairs, 0, 3);
+    tcase_add_loop_test(tests, a_lost_update_is_a_goal_and_has_three_repairs, 0, amount_is_few() ? 1 : 3);
     tcase_add_test(tests, a_lock_needs_a_transaction_and_a_sum_needs_a_falling_counter);
     tcase_add_test(tests, a_value_changes_only_its_own_bytes);
     tcase_add_test(tests, new_names_leave_no_old_one_behind);
@@ -396,8 +393,14 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_file_overrides_its_base_and_loses_its_answer);
     tcase_add_test(tests, what_cannot_be_done_is_refused_in_words);
     tcase_add_test(tests, a_wrong_value_is_marked_and_mended_at_its_field);
-    tcase_add_loop_test(tests, any_json_has_an_outline, 0, getenv("TEST_ALL") != NULL ? 5 : 1);
     tcase_add_test(tests, each_shipped_scenario_has_an_outline_and_keeps_its_text);
+    if (!amount_is_few()) {
+        tcase_add_test(tests, a_url_shortener_is_drawn_broken_and_repaired);
+        tcase_add_test(tests, a_checkout_loses_orders_and_then_charges_twice);
+        tcase_add_test(tests, an_outbox_keeps_the_message_of_a_crashed_server);
+        tcase_add_test(tests, a_service_can_do_without_its_cache);
+        tcase_add_loop_test(tests, any_json_has_an_outline, 0, amount_is_all() ? 5 : 1);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

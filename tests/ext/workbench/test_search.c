@@ -2,6 +2,7 @@
 #include "models/registry.h"
 #include "sim/format/json.h"
 #include "sim/run/run.h"
+#include "tests/support/amount.h"
 #include "tests/support/check_main.h"
 #include "viz/ext/workbench/search.h"
 
@@ -180,11 +181,13 @@ static Suite *make_suite(void) {
     tcase_set_timeout(tests, 120);
     tcase_add_test(tests, a_core_that_takes_10_ms_serves_100_a_second);
     tcase_add_test(tests, a_weak_spot_is_the_user_s_text_with_one_more_fault);
-    tcase_add_test(tests, a_long_run_is_shortened_and_the_limit_is_not_above_the_cores);
-    tcase_add_test(tests, a_cache_is_warmed_and_the_cold_limit_is_named);
-    tcase_add_test(tests, a_checkout_without_goals_charges_without_an_order);
-    tcase_add_test(tests, a_correct_design_is_not_accused);
     tcase_add_loop_test(tests, a_search_can_be_stopped_and_refuses_a_wrong_text, 0, 2);
+    if (!amount_is_few()) {
+        tcase_add_test(tests, a_long_run_is_shortened_and_the_limit_is_not_above_the_cores);
+        tcase_add_test(tests, a_cache_is_warmed_and_the_cold_limit_is_named);
+        tcase_add_test(tests, a_correct_design_is_not_accused);
+        tcase_add_test(tests, a_checkout_without_goals_charges_without_an_order);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

@@ -4,6 +4,7 @@
 #include "sim/base/memory.h"
 
 #include "tests/ext/workbench/drawing.h"
+#include "tests/support/amount.h"
 #include "tests/support/check_main.h"
 
 #include <stdlib.h>
@@ -176,10 +177,10 @@ START_TEST(offered_edits_leave_a_design_that_works) {
 END_TEST
 
 static Suite *make_suite(void) {
-    int rounds = getenv("TEST_ALL") != NULL ? 6 : 1;
+    const int walks = amount_is_all() ? 6 * START_COUNT : (int)amount_of_rounds(START_COUNT);
     Suite *suite = suite_create("walks over edits");
     TCase *tests = tcase_create("walks over edits");
-    tcase_add_loop_test(tests, offered_edits_leave_a_design_that_works, 0, START_COUNT * rounds);
+    tcase_add_loop_test(tests, offered_edits_leave_a_design_that_works, 0, walks);
     suite_add_tcase(suite, tests);
     return suite;
 }

@@ -1,4 +1,5 @@
 /* Profiles: which seeds get which, what the ones that stress a store draw, and what a hunted scenario keeps. */
+#include "tests/support/amount.h"
 #include "tests/support/check_main.h"
 
 #include "models/raft/raft.h"
@@ -143,11 +144,13 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("profiles");
     TCase *cases = tcase_create("profiles");
     tcase_add_unchecked_fixture(cases, make_stranger, NULL);
-    tcase_add_test(cases, each_profile_gets_its_share_of_the_seeds);
-    tcase_add_loop_test(cases, any_store_gets_the_load_and_the_faults_of_a_stress, 0,
-                        sizeof stresses / sizeof stresses[0]);
-    tcase_add_loop_test(cases, a_hunted_scenario_gets_faults_but_no_ports_data_or_clients, 0, 2);
+    tcase_add_loop_test(cases, a_hunted_scenario_gets_faults_but_no_ports_data_or_clients, amount_is_few() ? 1 : 0, 2);
     tcase_add_test(cases, the_manual_has_each_profile_with_its_shares);
+    if (!amount_is_few()) {
+        tcase_add_test(cases, each_profile_gets_its_share_of_the_seeds);
+        tcase_add_loop_test(cases, any_store_gets_the_load_and_the_faults_of_a_stress, 0,
+                            sizeof stresses / sizeof stresses[0]);
+    }
     suite_add_tcase(suite, cases);
     return suite;
 }

@@ -1,6 +1,7 @@
 /* Sweeps of a model that crashes its process with some seeds: what is kept, what is lost, and the result of a merge. */
 #include "sim/study/sweep/points.h"
 #include "sim/study/sweep/sweep.h"
+#include "tests/support/amount.h"
 
 #include <signal.h>
 #include <stdio.h>
@@ -363,13 +364,15 @@ static Suite *make_suite(void) {
     tcase_add_checked_fixture(tests, set_up, tear_down);
     tcase_add_test(tests, a_crash_loses_its_own_run_only);
     tcase_add_test(tests, a_shard_of_very_many_seeds_begins_at_once_and_counts_what_is_left);
-    tcase_add_test(tests, which_runs_crash_does_not_depend_on_jobs);
     tcase_add_test(tests, a_stopped_sweep_goes_on_where_it_was);
     tcase_add_test(tests, shards_merge_to_the_rows_of_the_whole);
     tcase_add_test(tests, other_versions_grids_and_files_are_refused);
     tcase_add_test(tests, a_seed_with_two_results_is_refused);
     tcase_add_test(tests, a_point_that_cannot_be_read_stops_the_sweep_before_it_starts);
     tcase_add_test(tests, a_record_reads_back_to_the_bit);
+    if (!amount_is_few()) {
+        tcase_add_test(tests, which_runs_crash_does_not_depend_on_jobs);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

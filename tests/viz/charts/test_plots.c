@@ -4,6 +4,7 @@
 #include "sim/base/extensions.h"
 #include "sim/base/memory.h"
 #include "sim/study/choice/words.h"
+#include "tests/support/amount.h"
 #include "tests/viz/made_facts.h"
 #include "viz/charts/pacelc_plot.h"
 #include "viz/charts/timeline/request_lanes.h"
@@ -428,19 +429,23 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_design_has_no_mark_in_a_fault_during_which_a_region_sent_no_write);
     tcase_add_test(tests, marks_have_numbers_where_their_names_cannot_fit);
     if (has_extensions) {
-        tcase_add_loop_test(tests, no_linearizable_design_is_too_fast_to_be_fresh, 0, 6);
+        tcase_add_loop_test(tests, no_linearizable_design_is_too_fast_to_be_fresh, 0, amount_is_few() ? 1 : 6);
     }
     tcase_add_test(tests, limits_are_drawn_only_where_they_apply);
-    for (int i = 0; i < DESIGNS; i++) {
+    for (int i = 0; i < (amount_is_few() ? 1 : DESIGNS); i++) {
         if (has_extensions || strstr(designs[i], "epaxos") == NULL) {
             tcase_add_loop_test(tests, the_marks_of_a_timeline_are_the_cells_of_the_table, i, i + 1);
         }
     }
-    tcase_add_loop_test(tests, one_failure_and_one_stale_read_are_seen, 0, 3);
 #ifndef CORE_ALONE
-    tcase_add_test(tests, the_curve_of_a_queue_follows_its_closed_form);
+    if (!amount_is_few()) {
+        tcase_add_test(tests, the_curve_of_a_queue_follows_its_closed_form);
+    }
     tcase_add_test(tests, each_design_has_a_row_of_its_own);
 #endif
+    if (!amount_is_few()) {
+        tcase_add_loop_test(tests, one_failure_and_one_stale_read_are_seen, 0, 3);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

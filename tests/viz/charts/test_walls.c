@@ -1,6 +1,7 @@
 /* The wall of a partition is a closed ring, which no live message crosses, and at which lost ones end. The test knows
  * only the lines that are drawn, and intersects them. */
 #include "sim/base/memory.h"
+#include "tests/support/amount.h"
 #include "viz/charts/map/map_wall.h"
 #include "viz/charts/stage/stage_internal.h"
 
@@ -153,7 +154,7 @@ END_TEST
 
 START_TEST(a_ring_can_divide_a_region) {
     struct layout it = lay_out(3, 3, 640, 340);
-    for (uint32_t behind = 1; behind < 31; behind++) {
+    for (uint32_t behind = 1; behind < 31; behind += amount_is_few() ? 7 : 1) {
         char name[32];
         for (uint32_t i = 0, node = 0; i < it.count; i++) {
             it.ends[i].is_behind = !it.ends[i].is_user && (behind >> node++ & 1) != 0;
@@ -203,7 +204,7 @@ static void check_stage(struct canvas *canvas, uint32_t regions, uint32_t count,
 /* Each minority of three, five and seven nodes, in one to three places. Of five nodes, also with a third group. */
 START_TEST(each_group_of_a_stage_has_its_ring) {
     struct canvas *canvas = canvas_new(CANVAS_PNG, 8, 8, THEME_LIGHT, "");
-    for (uint32_t count = 3; count <= 7; count += 2) {
+    for (uint32_t count = 3; count <= (amount_is_few() ? 3 : 7); count += 2) {
         for (uint32_t behind = 1; behind < 1u << count; behind++) {
             if (2 * (uint32_t)__builtin_popcount(behind) < count) {
                 check_stage(canvas, (uint32_t)_i, count, behind, 0);
@@ -221,7 +222,8 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("walls");
     TCase *tests = tcase_create("walls");
     tcase_set_timeout(tests, 600);
-    tcase_add_loop_test(tests, no_live_message_crosses_the_ring_around_regions, 2, MOST_REGIONS + 1);
+    tcase_add_loop_test(tests, no_live_message_crosses_the_ring_around_regions, 2,
+                        amount_is_few() ? 4 : MOST_REGIONS + 1);
     tcase_add_test(tests, a_ring_can_divide_a_region);
     tcase_add_loop_test(tests, each_group_of_a_stage_has_its_ring, 1, 4);
     suite_add_tcase(suite, tests);

@@ -1,4 +1,5 @@
 /* The screen of feeds: its layout, its words, its buttons and its dials. */
+#include "tests/support/amount.h"
 #include "viz/choice/feed_screen.h"
 
 #include "models/registry.h"
@@ -267,7 +268,7 @@ END_TEST
 static Suite *make_suite(void) {
     Suite *suite = suite_create("the screen of feeds");
     TCase *cases = tcase_create("feeds");
-    tcase_add_loop_test(cases, no_label_is_cut_or_covered, 0, 8);
+    tcase_add_loop_test(cases, no_label_is_cut_or_covered, 0, amount_is_few() ? 3 : 8);
     tcase_add_test(cases, the_buttons_act_in_all_designs);
     tcase_add_test(cases, the_dials_edit_the_text);
     tcase_add_test(cases, regions_and_faults_are_one_click_away);

@@ -1,5 +1,6 @@
 /* The picture of designs at all widths, and what clicks on it do. */
 #include "sim/base/extensions.h"
+#include "tests/support/amount.h"
 #include "viz/choice/choice_gallery.h"
 
 #include "models/registry.h"
@@ -106,7 +107,7 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("the picture of designs");
     TCase *cases = tcase_create("gallery");
     if (has_extensions) {
-        tcase_add_loop_test(cases, no_label_is_cut_or_covered, 0, 3);
+        tcase_add_loop_test(cases, no_label_is_cut_or_covered, amount_is_few() ? 2 : 0, 3);
     }
     tcase_add_test(cases, clicks_edit_the_text_and_play_designs);
     suite_add_tcase(suite, cases);

@@ -1,8 +1,9 @@
 /* The window with scenarios that are drawn at random: its texts in all tabs, and any clicks and keys in any order.
  *
- * SPACELIKE_PICTURES names a folder for the screens. TEST_ALL draws 30 scenarios and 2,000 inputs, not 8 and 300. */
+ * SPACELIKE_PICTURES names a folder for the screens. TEST_ALL draws 30 scenarios and 2,000 inputs, not 3 and 100. */
 #include "sim/base/draw.h"
 #include "sim/format/output.h"
+#include "tests/support/amount.h"
 #include "tests/viz/made_facts.h"
 #include "tests/viz/window/user.h"
 #include "viz/window/player_internal.h"
@@ -228,14 +229,14 @@ static void leave_folder(void) {
 }
 
 static Suite *make_suite(void) {
-    const bool is_all = getenv("TEST_ALL") != NULL;
+    const bool is_all = amount_is_all();
     Suite *suite = suite_create("drawn scenarios");
     TCase *texts = tcase_create("texts"), *inputs = tcase_create("inputs");
     tcase_set_timeout(texts, 600);
     tcase_set_timeout(inputs, 600);
     tcase_add_checked_fixture(inputs, enter_folder, leave_folder);
-    tcase_add_loop_test(texts, no_text_overlaps_or_is_cut_off, 0, is_all ? 30 : 8);
-    tcase_add_loop_test(inputs, any_input_breaks_nothing_and_can_be_undone, 0, is_all ? 2000 / INPUTS : 3);
+    tcase_add_loop_test(texts, no_text_overlaps_or_is_cut_off, 0, is_all ? 30 : 3);
+    tcase_add_loop_test(inputs, any_input_breaks_nothing_and_can_be_undone, 0, is_all ? 2000 / INPUTS : 1);
     suite_add_tcase(suite, texts);
     suite_add_tcase(suite, inputs);
     return suite;

@@ -2,9 +2,9 @@
  * zones, and 1 to 9 nodes. Each is drawn before, during and after a partition, in windows from 1280 x 720 to 2560 x
  * 1440.
  *
- * SPACELIKE_PICTURES names a folder for the screens. SPACELIKE_ALL_LAYOUTS draws all clusters, and not every seventh.
- */
+ * SPACELIKE_PICTURES names a folder for the screens. TEST_ALL draws all clusters and races, and not a sample. */
 #include "models/registry.h"
+#include "tests/support/amount.h"
 #include "tests/viz/made_facts.h"
 #include "viz/charts/stage/stage_internal.h"
 #include "viz/window/player_internal.h"
@@ -157,7 +157,7 @@ START_TEST(texts_stand_apart_and_each_node_has_its_name) {
     static const char *const names[] = {"raft", "paxos", "quorum", "feed"};
     static const double widths[] = {1280, 1600, 1920, 2560};
     static const sim_time moments_ms[] = {3000, 4900, 6500, 7300};
-    const int step = getenv("SPACELIKE_ALL_LAYOUTS") != NULL ? 1 : 7;
+    const int step = amount_is_all() ? 1 : 17;
     struct text report = {0};
     for (int i = PLACES * NODES - 1 - _i % step; i >= 0; i -= step) {
         const uint32_t places_used = 1 + (uint32_t)i % PLACES, nodes = 1 + (uint32_t)i / PLACES;
@@ -211,7 +211,9 @@ static Suite *make_suite(void) {
     tcase_add_loop_test(tests, texts_stand_apart_and_each_node_has_its_name, 0, 4);
     TCase *races = tcase_create("races");
     tcase_set_timeout(races, 600);
-    tcase_add_loop_test(races, the_texts_of_a_race_stand_apart, 0, 2 * PLACES);
+    for (int i = 2 * PLACES - 1; i >= 0; i -= amount_is_all() ? 1 : 3) {
+        tcase_add_loop_test(races, the_texts_of_a_race_stand_apart, i, i + 1);
+    }
     suite_add_tcase(suite, races);
     suite_add_tcase(suite, tests);
     return suite;

@@ -1,6 +1,7 @@
 /* The panel that builds a system, and the files of the window. */
 #include "sim/base/extensions.h"
 #include "sim/format/output.h"
+#include "tests/support/amount.h"
 #include "tests/viz/window/user.h"
 
 #include <check.h>
@@ -93,7 +94,6 @@ START_TEST(each_field_changes_the_scenario_and_keeps_its_comments) {
     open_text(commented);
     press("Raise nodes");
     fill_in("Type users", "7");
-    fill_in("Type requests", "1,000");
     fill_in("Type reads", "25");
     fill_in("Type keys", "12");
     fill_in("Type election timeout", "450 ms");
@@ -104,6 +104,7 @@ START_TEST(each_field_changes_the_scenario_and_keeps_its_comments) {
     press("Crash store/2");
     fill_in("Type the start of", "2.5");
     fill_in("Type the end of", "3 s");
+    fill_in("Type requests", "1,000"); /* last, because each later edit would simulate this load again */
     const struct scenario *scenario = scenario_now();
     ck_assert(scenario->node_count == 4 && scenario->workloads[0].clients == 7 &&
               scenario->workloads[0].keys.count == 12);
@@ -318,17 +319,19 @@ static Suite *make_suite(void) {
     TCase *tests = tcase_create("panel");
     tcase_set_timeout(tests, 120);
     tcase_add_checked_fixture(tests, enter_folder, leave_folder);
-    tcase_add_test(tests, each_field_changes_the_scenario_and_keeps_its_comments);
-    tcase_add_test(tests, a_new_seed_replaces_nothing_else);
-    tcase_add_test(tests, a_refused_edit_says_why_and_changes_nothing);
     tcase_add_loop_test(tests, a_value_from_elsewhere_is_read_only_and_says_why, 0, 3);
-    tcase_add_test(tests, nodes_and_the_leader_go_where_they_are_put);
     tcase_add_test(tests, nothing_is_overwritten_or_discarded_without_asking);
-    tcase_add_loop_test(tests, save_as_obeys_the_ending, 0, 4);
+    tcase_add_loop_test(tests, save_as_obeys_the_ending, 0, amount_is_few() ? 1 : 4);
     tcase_add_test(tests, a_picture_has_the_tab_without_the_panel_and_the_buttons);
-    tcase_add_loop_test(tests, opening_a_file_keeps_its_trace, 0, has_extensions ? 4 : 1);
     tcase_add_loop_test(tests, options_of_the_command_keep_the_comments, 0, 3);
     tcase_add_test(tests, a_long_run_takes_input_and_can_be_stopped);
+    if (!amount_is_few()) {
+        tcase_add_test(tests, each_field_changes_the_scenario_and_keeps_its_comments);
+        tcase_add_loop_test(tests, opening_a_file_keeps_its_trace, 0, has_extensions ? 4 : 1);
+        tcase_add_test(tests, a_new_seed_replaces_nothing_else);
+        tcase_add_test(tests, nodes_and_the_leader_go_where_they_are_put);
+        tcase_add_test(tests, a_refused_edit_says_why_and_changes_nothing);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

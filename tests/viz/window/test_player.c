@@ -1,6 +1,7 @@
 /* The player behind a window, tested without a window: time, keys, clicks, and what is drawn. */
 #include "models/registry.h"
 #include "sim/base/draw.h"
+#include "tests/support/amount.h"
 #include "tests/viz/made_facts.h"
 #include "viz/run/excerpt.h"
 #include "viz/run/story_words.h"
@@ -37,8 +38,14 @@ static void open_player(const char *name, const char *const *sets, uint32_t set_
 static void set_up(void) {
     static const char faults[] = "faults=[{\"name\": \"cut\", \"at\": \"4s\", \"for\": \"4s\", "
                                  "\"partition\": {\"isolate\": \"leader\"}}]";
-    const char *const sets[] = {"duration=12s", faults, "expect=[]", "warmup=1s", "seed=8", "defaults=textbook"};
-    open_player("raft/leader-partition.json", sets, 6);         /* store/1 succeeds store/2 */
+    const char *const sets[] = {"duration=12s",
+                                faults,
+                                "expect=[]",
+                                "warmup=1s",
+                                "seed=8",
+                                "defaults=textbook",
+                                "workload.arrivals.poisson=110/s"};
+    open_player("raft/leader-partition.json", sets, 7);         /* store/1 succeeds store/2 */
     player_seek(player, 6 * SIM_SECOND);                        /* the middle of the fault */
     for (const char *keys = "nnnniii"; *keys != '\0'; keys++) { /* chooses the new leader, and returns to the story */
         player_type(player, *keys);
@@ -722,7 +729,7 @@ START_TEST(redrawn_parts_equal_those_of_a_complete_picture) {
     const struct label *tick = find_tick(canvas, "8 s");
     ck_assert(player_point(player, canvas, tick->rect.x, tick->rect.y - 60));
     player_press(player, PLAYER_PAUSE);
-    for (int i = 0; i < 30; i++) {
+    for (int i = 0; i < 30; i += amount_is_all() ? 1 : 4) {
         for (int k = 0; k < i / 4; k++) {
             player_press(player, i % 3 == 0 ? PLAYER_SLOWER : PLAYER_FASTER);
         }
@@ -749,7 +756,7 @@ END_TEST
 START_TEST(nothing_that_people_do_in_any_order_breaks_it) {
     static const char keys[] = "eExXvV/?nibhwsadfcputgjrl123oMm.,+- ";
     struct draw chance = draw_at(draw_key(1, DRAW_ARRIVAL, 1), 0);
-    for (int i = 0; i < 60; i++) {
+    for (int i = 0; i < (amount_is_all() ? 60 : 20); i++) {
         struct canvas *canvas = draw(1600, 900);
         double x = (double)draw_below(&chance, 1600), y = (double)draw_below(&chance, 900);
         player_click(player, canvas, x, y);

@@ -1,4 +1,5 @@
 /* Two designs side by side, and the sentences that tell what happens to the user's own requests. */
+#include "tests/support/amount.h"
 #include "tests/viz/made_facts.h"
 #include "tests/viz/window/user.h"
 #include "viz/atlas/atlas_gallery.h"
@@ -40,6 +41,7 @@ static struct user *open_race(const char *scenario) {
     struct text error = {0};
     struct user *user = user_open("race.json", scenario, &error);
     ck_assert_msg(user != NULL, "%s", error.bytes);
+    user->form = CANVAS_MARKUP; /* these cases read labels, so no pixels are painted */
     ck_assert(user_click(user, "Nodes"));
     return user;
 }
@@ -726,7 +728,7 @@ static Suite *make_suite(void) {
     tcase_add_loop_test(cases, an_election_is_told_and_played_slowly, 0, 3);
     tcase_add_loop_test(cases, the_map_says_why_no_node_leads, 0, 2);
     tcase_add_test(cases, an_old_step_down_is_not_told_again);
-    tcase_add_loop_test(cases, no_text_covers_another_on_a_crowded_map, 0, 4);
+    tcase_add_loop_test(cases, no_text_covers_another_on_a_crowded_map, amount_is_all() ? 0 : 3, 4);
     tcase_add_loop_test(cases, a_write_is_called_overwritten_only_if_its_successor_never_saw_it, 0, 2);
     tcase_add_loop_test(cases, looking_inside_keeps_the_clock_and_marks_the_write, 0, 2);
     tcase_add_test(cases, the_clock_rests_after_a_handover_and_a_request_does_not_hide_it);

@@ -6,6 +6,7 @@
 #include "sim/run/words/story/deed_story.h"
 #include "sim/scenario/edit/edit.h"
 #include "sim/search/hunt/swarm.h"
+#include "tests/support/amount.h"
 #include "tests/viz/made_facts.h"
 #include "viz/pictures/slides.h"
 #include "viz/run/story_words.h"
@@ -309,7 +310,7 @@ static const struct model *find_model(const char *name) {
     return model_registry[index];
 }
 
-START_TEST(the_stories_of_200_generated_runs_are_true) {
+START_TEST(the_stories_of_generated_runs_are_true) {
     static const struct {
         const char *model;
         uint64_t seeds;
@@ -317,7 +318,7 @@ START_TEST(the_stories_of_200_generated_runs_are_true) {
     models = (struct model_list){.models = model_registry, .count = model_registry_count};
     for (size_t i = 0; i < sizeof hunts / sizeof hunts[0]; i++) {
         const struct swarm_options options = {.models = &models, .model = find_model(hunts[i].model)};
-        for (uint64_t seed = 1; seed <= hunts[i].seeds; seed++) {
+        for (uint64_t seed = 1; seed <= hunts[i].seeds / (amount_is_all() ? 1 : 2); seed++) {
             struct text errors = {0};
             struct scenario *scenario = swarm_draw(&options, seed, &errors);
             ck_assert_msg(scenario != NULL, "%s", errors.bytes);
@@ -651,26 +652,28 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("story");
     TCase *tests = tcase_create("story");
     tcase_set_timeout(tests, 600);
-    tcase_add_test(tests, the_stories_of_200_generated_runs_are_true);
-    tcase_add_loop_test(tests, the_stories_of_the_examples_are_true, 0, 10);
-    tcase_add_test(tests, each_change_of_leader_has_its_cause);
-    tcase_add_test(tests, ballots_without_a_quorum_are_no_duel);
     tcase_add_test(tests, a_round_of_paxos_has_its_steps);
     tcase_add_test(tests, a_wrong_proposal_has_its_values_and_its_promises);
-    tcase_add_test(tests, a_stale_read_is_shown_when_the_replica_answers);
-    tcase_add_test(tests, the_deposed_leader_is_blamed_for_its_read);
     tcase_add_test(tests, a_fault_without_an_end_adds_nothing_after_the_run);
-    tcase_add_test(tests, counts_and_times_are_named_for_what_they_are);
     tcase_add_test(tests, a_value_is_chosen_before_a_node_learns_of_it);
     tcase_add_test(tests, a_node_is_back_when_it_runs);
     tcase_add_loop_test(tests, a_node_is_not_back_while_another_fault_holds_it, 0, 5);
     tcase_add_test(tests, a_duel_has_a_promise_a_refusal_the_choice_and_an_adopted_value);
-    tcase_add_test(tests, the_row_of_an_election_is_that_of_its_winner);
     tcase_add_test(tests, a_split_vote_shows_its_candidates);
     tcase_add_test(tests, figure_8_has_its_write_and_its_crashes);
     tcase_add_test(tests, the_panel_has_the_names_and_the_users_of_the_map);
-    tcase_add_test(tests, an_elected_node_is_drawn_as_leader);
-    tcase_add_loop_test(tests, no_text_of_a_slide_covers_another, 0, 5);
+    tcase_add_loop_test(tests, no_text_of_a_slide_covers_another, amount_is_few() ? 2 : 0, 5);
+    if (!amount_is_few()) {
+        tcase_add_test(tests, a_stale_read_is_shown_when_the_replica_answers);
+        tcase_add_test(tests, the_deposed_leader_is_blamed_for_its_read);
+        tcase_add_test(tests, the_stories_of_generated_runs_are_true);
+        tcase_add_loop_test(tests, the_stories_of_the_examples_are_true, 0, 10);
+        tcase_add_test(tests, each_change_of_leader_has_its_cause);
+        tcase_add_test(tests, ballots_without_a_quorum_are_no_duel);
+        tcase_add_test(tests, counts_and_times_are_named_for_what_they_are);
+        tcase_add_test(tests, the_row_of_an_election_is_that_of_its_winner);
+        tcase_add_test(tests, an_elected_node_is_drawn_as_leader);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }

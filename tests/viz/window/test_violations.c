@@ -6,6 +6,7 @@
 #include "sim/run/words/names.h"
 #include "sim/run/words/short_times.h"
 #include "sim/scenario/model_traits.h"
+#include "tests/support/amount.h"
 #include "tests/viz/made_facts.h"
 #include "viz/run/request_marks.h"
 #include "viz/window/player_internal.h"
@@ -626,20 +627,22 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("violations");
     TCase *tests = tcase_create("violations");
     tcase_set_timeout(tests, 600);
-    tcase_add_loop_test(tests, each_planted_bug_opens_at_its_explanation, 0, 4);
     tcase_add_test(tests, the_voter_without_a_disk_is_the_culprit);
     tcase_add_loop_test(tests, an_early_commit_is_ringed_only_if_no_reply_can_have_caused_it, 0, 2);
-    tcase_add_test(tests, a_rule_that_the_scenario_does_not_list_names_the_node);
-    tcase_add_test(tests, it_opens_before_the_first_stale_read_at_the_node_that_has_asked_too_few);
     tcase_add_test(tests, only_the_fault_that_is_needed_is_a_cause);
-    tcase_add_test(tests, causes_follow_the_key_or_the_post);
-    tcase_add_test(tests, the_report_says_why_as_the_terminal_does);
-    tcase_add_test(tests, the_lane_of_a_side_has_its_stop);
-    tcase_add_test(tests, stops_have_their_lengths_and_a_cut_log_its_rest);
     tcase_add_test(tests, a_written_value_has_one_name);
     tcase_add_test(tests, times_are_as_short_as_their_order_allows);
     tcase_add_test(tests, findings_and_lists_name_nodes_by_place);
     tcase_add_test(tests, a_map_is_calm_and_an_open_election_is_counting);
+    if (!amount_is_few()) {
+        tcase_add_test(tests, causes_follow_the_key_or_the_post);
+        tcase_add_test(tests, the_lane_of_a_side_has_its_stop);
+        tcase_add_loop_test(tests, each_planted_bug_opens_at_its_explanation, 0, 4);
+        tcase_add_test(tests, a_rule_that_the_scenario_does_not_list_names_the_node);
+        tcase_add_test(tests, it_opens_before_the_first_stale_read_at_the_node_that_has_asked_too_few);
+        tcase_add_test(tests, stops_have_their_lengths_and_a_cut_log_its_rest);
+        tcase_add_test(tests, the_report_says_why_as_the_terminal_does);
+    }
     suite_add_tcase(suite, tests);
     return suite;
 }
