@@ -300,6 +300,8 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, followers_obey_their_law);
     tcase_add_loop_test(tests, the_expected_edges_are_those_that_are_built, GRAPH_POWER, GRAPH_LOGNORMAL + 1);
     tcase_add_loop_test(tests, the_followers_of_300_million_users_obey_their_law, GRAPH_POWER, GRAPH_LOGNORMAL + 1);
+    tcase_add_test(tests, lists_stay_until_the_last_run_ends);
+    tcase_add_test(tests, readers_among_300_million_users_follow_as_if_by_chance);
     tcase_add_test(tests, celebrities_have_what_they_are_said_to);
     tcase_add_test(tests, a_share_of_the_users_is_active);
     tcase_add_test(tests, given_edges_keep_their_names);
@@ -308,8 +310,6 @@ static Suite *make_suite(void) {
     tcase_add_loop_test(tests, each_setting_of_the_edges_gives_other_edges, 0, 9);
     if (!amount_is_few()) {
         tcase_add_loop_test(tests, computed_followees_are_the_inverse_of_the_followers, amount_is_all() ? 0 : 1, 2);
-        tcase_add_test(tests, lists_stay_until_the_last_run_ends);
-        tcase_add_test(tests, readers_among_300_million_users_follow_as_if_by_chance);
     }
     Suite *suite = suite_create("who follows whom");
     suite_add_tcase(suite, tests);

@@ -310,7 +310,7 @@ static const struct model *find_model(const char *name) {
     return model_registry[index];
 }
 
-START_TEST(the_stories_of_generated_runs_are_true) {
+START_TEST(the_stories_of_200_generated_runs_are_true) {
     static const struct {
         const char *model;
         uint64_t seeds;
@@ -318,7 +318,7 @@ START_TEST(the_stories_of_generated_runs_are_true) {
     models = (struct model_list){.models = model_registry, .count = model_registry_count};
     for (size_t i = 0; i < sizeof hunts / sizeof hunts[0]; i++) {
         const struct swarm_options options = {.models = &models, .model = find_model(hunts[i].model)};
-        for (uint64_t seed = 1; seed <= hunts[i].seeds / (amount_is_all() ? 1 : 2); seed++) {
+        for (uint64_t seed = 1; seed <= hunts[i].seeds; seed++) {
             struct text errors = {0};
             struct scenario *scenario = swarm_draw(&options, seed, &errors);
             ck_assert_msg(scenario != NULL, "%s", errors.bytes);
@@ -666,7 +666,7 @@ static Suite *make_suite(void) {
     if (!amount_is_few()) {
         tcase_add_test(tests, a_stale_read_is_shown_when_the_replica_answers);
         tcase_add_test(tests, the_deposed_leader_is_blamed_for_its_read);
-        tcase_add_test(tests, the_stories_of_generated_runs_are_true);
+        tcase_add_test(tests, the_stories_of_200_generated_runs_are_true);
         tcase_add_loop_test(tests, the_stories_of_the_examples_are_true, 0, 10);
         tcase_add_test(tests, each_change_of_leader_has_its_cause);
         tcase_add_test(tests, ballots_without_a_quorum_are_no_duel);
