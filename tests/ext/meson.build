@@ -73,7 +73,7 @@ test('ext-models-transactions-test_values',
 # Exploration of all event orders: its shortcuts must not miss any state. The full suite also has larger limits.
 test_explore = executable('search_test_explore', 'explore/test_explore.c', dependencies: [simulator, models, check_dep], link_args: quick_link)
 test('ext-explore-test_explore', test_explore, protocol: 'tap', suite: ['slow', 'sanitizers'])
-test('ext-explore-test_explore-wide', test_explore, protocol: 'tap', suite: 'full', env: {'EXPLORE_ALL': '1'})
+test('ext-explore-test_explore-wide', test_explore, protocol: 'tap', suite: 'full', env: {'TEST_ALL': '1'})
 test('ext-programs-real_etcd', find_program('programs/real_etcd'), args: spacelike, protocol: 'tap', suite: 'full')
 
 # Programs that run as nodes.

@@ -111,16 +111,16 @@ static const struct {
     {paxos, {.operations = 1, .losses = 1}},
     {raft, {.timeouts = 1, .crashes = 1, .losses = 1}},
     {two_phase, {.operations = 1, .crashes = 1}},
-    {raft, {.timeouts = 1, .duplicates = 1}},
-    /* the remaining cases run only with EXPLORE_ALL */
     {paxos, {.operations = 1, .duplicates = 1}},
+    {raft, {.timeouts = 1, .duplicates = 1}},
+    /* the remaining cases run only with TEST_ALL */
     {paxos, {.operations = 1, .losses = 1, .crashes = 2}},
     {raft, {.timeouts = 2}},
     {raft, {.timeouts = 1, .changes = 1}},
     {raft, {.timeouts = 1, .crashes = 2, .losses = 1}},
     {two_phase, {.operations = 1, .timeouts = 1, .crashes = 1, .losses = 1}},
 };
-enum { QUICK = 4 };
+enum { QUICK = 5 };
 
 START_TEST(what_saves_work_loses_no_sight) {
     static const uint32_t without[] = {0, EXPLORE_ORDERS, EXPLORE_COVERED, EXPLORE_IGNORED, EXPLORE_EQUALS, UINT32_MAX};
@@ -159,7 +159,7 @@ START_TEST(a_model_that_does_not_say_what_counts_loses_no_sight) {
         sights[i]->inspector = (struct inspector){.number = see_number, .text = see_text, .node = see_node};
         struct explored *explored = calloc(1, sizeof *explored);
         explore_scenario(scenario,
-                         &(struct explore_options){.bounds = {.timeouts = 2, .losses = 1},
+                         &(struct explore_options){.bounds = {.timeouts = amount_is_all() ? 2 : 1, .losses = 1},
                                                    .most_states = 1000000,
                                                    .came_to = see_state,
                                                    .came_to_context = sights[i]},
@@ -326,7 +326,7 @@ END_TEST
 static Suite *make_suite(void) {
     Suite *suite = suite_create("explore");
     TCase *tests = tcase_create("explore");
-    int count = getenv("EXPLORE_ALL") != NULL ? sizeof small / sizeof small[0] : QUICK;
+    int count = amount_is_all() ? sizeof small / sizeof small[0] : QUICK;
     tcase_add_test(tests, another_order_of_ties_changes_nothing);
     tcase_add_loop_test(tests, what_only_takes_time_or_comes_by_chance_changes_nothing, 0, 2);
     tcase_add_loop_test(tests, right_rules_hold_and_a_broken_one_fails_in_the_fewest_steps, 0,

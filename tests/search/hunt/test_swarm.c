@@ -15,7 +15,6 @@
 #include "sim/search/shrink/shrink.h"
 #include "tests/search/hunt/drawn_models.h"
 #include "tests/search/hunt/drawn_table.h"
-#include "tests/support/amount.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -118,8 +117,7 @@ START_TEST(the_roles_of_a_single_leader_are_drawn) {
     static const struct model_list list = {.models = both, .count = 2};
     const struct swarm_options options = {.models = &list, .model = &leader_model};
     uint32_t arbiters = 0, step_down = 0, named = 0, ranked = 0;
-    for (uint64_t seed = 1; seed <= 2000 && (amount_is_all() || arbiters == 0 || step_down == 0 || ranked == 0);
-         seed++) {
+    for (uint64_t seed = 1; seed <= 2000; seed++) {
         struct scenario *scenario = draw(&options, seed);
         const struct system_config *system = &scenario->systems[0];
         if (system->model == &leader_model) {
