@@ -715,8 +715,8 @@ if has_extensions
   subdir('ext')
 endif
 # The tests that take more rounds or rows with TEST_ALL.
-take_all = ['ext/workbench/test_edit', 'ext/workbench/test_walk', 'inputs/test_graph', 'models/test_pbs', 'models/test_raft_random_faults',
-  'viz/window/test_player', 'viz/window/test_race']
+take_all = ['ext/reproductions/test_theory', 'ext/workbench/test_edit', 'ext/workbench/test_walk', 'inputs/test_graph', 'models/test_pbs',
+  'models/test_raft_random_faults', 'viz/window/test_player', 'viz/window/test_race']
 foreach name, row : units
   program = executable(name.underscorify(), name + '.c', dependencies: row[1] + [check_dep, gsl],
     link_args: quick_link, override_options: quick_compile)

@@ -121,22 +121,27 @@ START_TEST(every_form_has_a_formula_and_a_source) {
 END_TEST
 
 /* Tries both ends of every argument's range, and a point between them. No form may loop forever or get an error from
- * a library. */
+ * a library. Several upper ends at once take long, so they need TEST_ALL. */
 START_TEST(every_form_answers_within_its_ranges) {
     const struct theory *theory = &theories[_i];
-    const uint32_t points = amount_is_few() ? 2 : 3; /* the upper ends take the longest */
+    const uint32_t most_upper_ends = amount_is_all() ? THEORY_MOST_ARGUMENTS : amount_is_few() ? 0 : 1;
     uint32_t count = 0, combinations = 1;
     for (; theory->arguments[count] != NULL; count++) {
         ck_assert_msg(theory_range(theory->arguments[count]) != NULL, "%s", theory->arguments[count]);
-        combinations *= points;
+        combinations *= 3;
     }
     for (uint32_t c = 0; c < combinations; c++) {
         double arguments[THEORY_MOST_ARGUMENTS] = {0};
-        for (uint32_t i = 0, rest = c; i < count; i++, rest /= points) {
+        uint32_t upper_ends = 0;
+        for (uint32_t i = 0, rest = c; i < count; i++, rest /= 3) {
             const struct theory_range *range = theory_range(theory->arguments[i]);
             double between = range->is_whole ? range->low + 2 : range->low + (range->high - range->low) / 3;
-            arguments[i] = rest % points == 0 ? range->low : rest % points == 1 ? between : range->high;
+            arguments[i] = rest % 3 == 0 ? range->low : rest % 3 == 1 ? between : range->high;
             ck_assert(theory_is_within(range, arguments[i]));
+            upper_ends += rest % 3 == 2;
+        }
+        if (upper_ends > most_upper_ends) {
+            continue;
         }
         double value = theory->value(arguments);
         ck_assert_msg(isnan(value) || value >= 0, "%s(%g, %g, %g, %g) = %g", theory->name, arguments[0], arguments[1],
