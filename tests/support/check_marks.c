@@ -1,4 +1,4 @@
-/* Check writes the place of each passed assertion to a file, so that it can say after which line a case crashed. In a
+/* Check writes the place of each passed assertion to a file, so that it can say where a case has crashed. In a
  * loop, that takes longer than the code under test. The linker sends those calls here, and each line is written once.
  */
 
