@@ -29,7 +29,7 @@ add_test_setup('sanitizers', exclude_suites: ['source'] + larger, timeout_multip
 
 check_dep = declare_dependency(dependencies: dependency('check'), link_args: '-Wl,--wrap=_mark_point',
   link_with: static_library('check_marks', 'support/check_marks.c'))
-if not has_extensions # see core_alone.h; the cases that are left out leave their helpers unused
+if not has_extensions # the cases that are left out leave their helpers unused
   check_dep = declare_dependency(dependencies: check_dep, compile_args: ['-DCORE_ALONE', '-Wno-unused', '-Wno-unused-parameter'])
 endif
 gsl = dependency('gsl')
@@ -418,9 +418,9 @@ test('runs-ordinary_faults-all', find_program('runs/ordinary_faults'), args: [sp
 
 # Scenarios that are drawn from the schema.
 test('runs-green', find_program('runs/green'), args: [spacelike, '1-200', '--keys'], protocol: 'tap', suite: 'strict', priority: 10)
-test('command-sweep-drawn_requirements', find_program('command/sweep/drawn_requirements'), args: [spacelike, '1-100'], protocol: 'tap',
+test('command-sweep-drawn_requirements', find_program('command/sweep/drawn_requirements'), args: [spacelike, '1-60'], protocol: 'tap',
   suite: 'strict', priority: 10)
-foreach name, seeds : {'runs/green': ['201-1100', '1101-2000'], 'command/sweep/drawn_requirements': ['101-550', '551-1000']}
+foreach name, seeds : {'runs/green': ['201-1100', '1101-2000'], 'command/sweep/drawn_requirements': ['61-530', '531-1000']}
   foreach part : seeds
     test('@0@-@1@'.format(name.replace('/', '-'), part), find_program(name), args: [spacelike, part], protocol: 'tap', suite: 'full')
   endforeach
