@@ -15,6 +15,7 @@ USUAL = {
     "duration": ["20ms", "200ms", "2s", "5s"], "signed-duration": ["-50ms", "2s"], "duration-range": [["1ms", "3ms"]],
     "bytes": ["100B", "10KiB", "1MiB"], "bandwidth": ["100Mbit/s", "1Gbit/s"], "rate": ["5/s", "20/s"], "share": [0.01, 0.1, 0.5],
     "count": [1, 2, 3], "ramp": [[["0s", 0.2], ["10s", 2]], [["0s", 2], ["20s", 0]], [["0s", 0], ["15s", 1]]]}
+LAGOS = {"name": "Lagos", "latitude": 6.5, "longitude": 3.4}
 SHORT = ["200us", "1ms", "3ms"]
 # Values for keys whose text the schema does not explain, or that the usual values would turn into an overload.
 # A row is for the key of that name, or for all keys that end like it.
@@ -30,18 +31,18 @@ VALUES = {
     **dict.fromkeys(["expectation.at_least", "expectation.at_most", "expectation.equals"], [1, "1s"]),
     **dict.fromkeys(["bounds.at_least", "bounds.at_most", "bounds.equals"], [0, 1]),
     **dict.fromkeys(["network.loss", "link.loss", "message-path.loss", "degrade.loss"], [0.001, 0.01]),
-    "snapshot_every": [20, 500], "voters": [2, 3], "learners": [1], "duplicate": [0.001, 0.01], "sigma": [0.3, 0.7], "shape": [2, 3], "mixture": [[[0.99, "1ms"], [0.01, "50ms"]]],
+    "snapshot_every": [20, 500], "voters": [3], "learners": [1], "duplicate": [0.001, 0.01], "sigma": [0.3, 0.7], "shape": [2, 3], "mixture": [[[0.99, "1ms"], [0.01, "50ms"]]],
     "measured.file": [str(DATA / "latencies.csv")], "measured.column": ["latency"],
     "scenario.reseed": [{"from": "5s", "seed": 2}], "graph.followers": [{"lognormal": {"median": 3, "sigma": 0.5}}, {"power": {"exponent": 2.5, "least": 2, "most": 15}}],
     "scenario.extends": [str(DATA / "base.json")], "scenario.warmup": ["0s", "1s", "8s"], "scenario.available_at": [0.9, 0.999],
     "scenario.vary": [{"systems.main.cores": [2, 4]}], "scenario.guesses": [[{"setting": "duration", "range": ["10s", "40s"], "why": "Unmeasured"}]],
     "link.from": ["main/1", "clients"], "link.to": ["main/2", "main"],
-    "network.regions": ["aws", {"cloud": "aws", "names": [A, B, C, {"name": "Lagos", "latitude": 6.5, "longitude": 3.4}]}, {"preset": "ec2-five"},
+    "network.regions": ["aws", [A, B, C, LAGOS], {"cloud": "aws", "names": [A, B, C, LAGOS]}, {"preset": "ec2-five"},
                         {"zones": [A + "a"], "jitter": "1ms"}, {"round_trip": [[A, C, 90]], "unit": "ms"}],
     "system.service": [{"request": "2ms"}, {"default": "200us"}], "system.every": [{"5s": "put"}],
     "system.named_keys": [{"to": {"uniform": {"count": 10}}, "host": {"of": "request", "count": 3}}],
     "queue.limit": [100, 20000], "queue.value_limit": ["1MiB"], "prices.node_hour": [1],
-    "workload.judged": [0.5, 0.1], "workload.value_size": ["1B", "100B", "4KiB"], "workload.from": ["ready", "0s", "6s"],
+    "use.pool": [3, 20], "workload.judged": [0.5, 0.1], "workload.value_size": ["1B", "100B", "4KiB"], "workload.from": ["ready", "0s", "6s"],
     "workload.until": ["17s"], "workload.after": [["0ms", "5ms"]], "workload.time_to_crash": ["8s"], "workload.ycsb": ["A", "B", "D", "F"],
     "workload.extra_operations": [["7s", "7s"], [{"at": "7s", "operation": "write", "key": 3, "through": "main/1"}],
                                   [{"at": "7s", "operation": "read", "key": 3, "from": A}]],

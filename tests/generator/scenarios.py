@@ -20,20 +20,20 @@ PLUG_INS = {"small-raft": "small-raft.c", "gateway": "gateway.c", "caspaxos": "m
 WEIGHTS = {"raft": 6, "paxos": 5, "quorum": 6, "leader": 5, "feed": 5, "service": 6}
 KINDS = {"application": ["questions"], "balancer": ["requests"], "crdt": ["counter", "set"], "feed": ["feed"], "ids": ["ids"], "lock": ["lock"],
          "log": ["log"], "outbox": ["payments"], "payments": ["payments"], "plans": ["requests"], "pubsub": ["queue"], "queue": ["queue"],
-         "ratelimit": ["requests"], "saga": ["payments"], "service": ["api"], "station": ["requests"],
+         "ratelimit": ["requests"], "rpc": ["questions"], "saga": ["payments"], "service": ["api"], "station": ["requests"],
          "swim": ["requests"], "transactions": ["append", "rows", "kv"]}
 RAFT, MEMORY, QUEUE = {"model": "raft"}, {"model": "memory"}, {"model": "queue"}
 USES = {"application": {"database": {"model": "storage"}},
         "balancer": {"servers": {"model": "station", "nodes": 3}}, "cache": {"store": RAFT},
         "gateway": {"store": RAFT}, "lock": {"locks": RAFT, "resource": MEMORY}, "outbox": {"orders": RAFT, "events": QUEUE, "shipments": RAFT},
-        "payments": {"store": RAFT, "provider": {"model": "provider"}}, "plans": {"store": RAFT}, "rpc": {"store": {"model": "storage"}},
+        "payments": {"store": RAFT, "provider": {"model": "provider"}}, "plans": {"store": RAFT}, "rpc": {"database": {"model": "storage", "params": {"data": "relational", "purchases": True}}},
         "saga": {"stock": MEMORY, "payment": MEMORY}, "shards": {"a": RAFT, "b": RAFT, "map": RAFT}, "ratelimit": {"store": MEMORY}}
-NODES = {"caspaxos": 3, "gateway": 2, "log": 3, "rpc": 4, "service": 2, "small-raft": 3, "swim": 5}  # where the default is one node
+NODES = {"caspaxos": 3, "gateway": 2, "libraft": 4, "log": 3, "rpc": 4, "service": 2, "small-raft": 3, "swim": 5}  # where the default is one node
 NOT_ALONE = {"program", "provider"}  # one needs a process, and only `payments` calls the other
 MIXES = {"kv": [{"read": 1}, {"write": 1}, {"read": 0.99, "write": 0.01}, {"read": 0.5, "increment": 0.5}, {"read": 0.5, "append": 0.5}],
          "feed": [{"load": 1}, {"post": 1}, {"load": 0.6, "post": 0.1, "follow": 0.1, "unfollow": 0.1, "retract": 0.1}],
          "counter": [{"add": 0.8, "sum": 0.2}], "set": [{"put": 0.8, "elements": 0.2}], "rows": [{"read": 0.4, "write": 0.4, "lower": 0.2}],
-         "questions": [dict.fromkeys(["page", "timeline", "friends", "home"], 0.25)]}
+         "questions": [{"page": 0.4, "timeline": 0.3, "friends": 0.3}, {"home": 1}]}
 LAYOUTS = [(None, None), (None, None), (5, None), ({A: 4}, [A + "a", A + "b", A + "c"]), ({A: 2, B: 2, C: 2}, None), ({A: 3, C: 2}, None),
            ({A: 4}, [A, B, C]), ({C: 3}, [A, A, B]), ({A: 2, C: 2}, {A: 3, C: 2})]
 BLOCK = [{"read": "db.items"}, {"write": "db.items"}]
@@ -55,7 +55,7 @@ TAME = ("fault.for", "fault.every", "fault.on")  # all other keys of faults and 
 # Trouble at one node leaves its data as it is.
 DESTRUCTIVE = {"lose-disk", "corrupt-disk", "lying-sync", "drop-messages"}
 # An object gets each of its keys once in so many scenarios. Few objects accept the keys with a short period.
-PERIODS = {"params": 3, "step": 2, "expectation": 3, "fault": 5, "trigger": 2, "graph": 5, "use": 8, "use.pool": 2, "table": 2, "pods": 2, "link": 3,
+PERIODS = {"params": 3, "step": 2, "expectation": 3, "fault": 5, "trigger": 2, "graph": 5, "use": 8, "use.pool": 2, "params-libraft.voters": 1, "table": 2, "pods": 2, "link": 3,
            "message-path": 3, "breaker": 2, "limit": 2, "objective": 2, "keys": 2, "random-faults": 2, "workload.negative": 1,
            "workload.after": 1, "workload.least_parts": 2, "workload.distinct_keys": 2, "workload.lasting_keys": 2, "workload.writes_per_key": 2,
            "system.every": 3, "system.named_keys": 3, "fault.after": 2, "workload.posters": 4, "workload.page": 4, "workload.audited": 4}
@@ -189,7 +189,8 @@ class Draft:
             data = {"params": {"data": self.stream("data").choice(["relational", "document", "graph"])}}
             systems |= {name: it | data for name, it in systems.items()}
         if self.model == "service":
-            systems["main"] |= {"endpoints": {"get": [{"read": "db.items"}], "put": [{"write": "db.items"}, {"publish": "jobs.todo"}]}}
+            systems["main"] |= {"uses": {"db": {"system": "db"}},
+                                "endpoints": {"get": [{"read": "db.items"}], "put": [{"write": "db.items"}, {"publish": "jobs.todo"}]}}
             systems["helper"] = {"model": "service", "nodes": 2, "endpoints": {"work": [{"compute": "1ms"}]}, "consumes": {"jobs.todo": [{"append": "db.lists"}]}}
             systems |= {"db": self.stream("database").choice([{"like": "postgres"}, {"like": "mysql"}, RAFT]), "jobs": QUEUE | {"nodes": 3}}
             scenario["workload"]["mix"] = {"get": 0.5, "put": 0.5}
@@ -218,7 +219,7 @@ class Draft:
         if self.kind == "kv" and draw.random() < 0.2:
             yield [(("workload", "kind"), draw.choice(["register", "staleness", "staleness", "append", "rows", "set", "counter", "echo"]))]
         elif self.kind in MIXES and (draw.random() < 0.3 or "mix" in self.wanted_parts and self.kind != "kv"):
-            yield [(("workload", "mix"), draw.choice(MIXES[self.kind]))]
+            yield from ([(("workload", "mix"), it)] for it in draw.sample(MIXES[self.kind], 2 if self.kind == "questions" else 1))
         elif self.kind != "api" and (draw.random() < 0.6 or "mix" in self.wanted_parts):
             operations = sorted(self.language.keys_of(self.language.form_of("mix")))
             for operation in draw.sample(operations, 9) + [it for it in operations if f"mix.{it}" in self.wanted]:  # the last that is valid stays
