@@ -1,9 +1,9 @@
 /** The atlas of partitions in the page, with a mouse and with a finger. browser.mjs says how it is started. */
-import { barriers, copyLink, cutOrCovered, DESKTOP, expect, finish, open, PHONE, repeat, shoot, tap, tell, trace } from './browser.mjs';
+import { barriers, copyLink, cutOrCovered, DARK_PHONE, devices, expect, finish, open, repeat, shoot, tap, tell, trace } from './browser.mjs';
 
 const SHAPE = '#gallery-picture button[aria-label="Watch the cut 5-1 5-2: serves"] >> nth=0';
 
-for (const [name, device] of Object.entries({ desktop: DESKTOP, phone: { ...PHONE, colorScheme: 'dark' } })) {
+for (const [name, device] of devices('desktop', DARK_PHONE)) {
     const page = await open(device), own = await trace(page);
     const press = (/** @type {string} */ selector) => name === 'phone' ? tap(page, selector) : page.click(selector);
     await press('#more');

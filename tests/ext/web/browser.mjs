@@ -14,8 +14,14 @@ const CLICK_MS = 10000;
 const errors = [];
 
 export const file = path;
+export const IS_ALL = process.env.SPACELIKE_SIZE === 'all'; /* `page --all` */
 export const DESKTOP = { viewport: { width: 1400, height: 900 } };
 export const PHONE = { viewport: { width: 390, height: 800 }, hasTouch: true, isMobile: true };
+export const DARK_PHONE = { ...PHONE, colorScheme: 'dark' };
+
+/** The names and devices for steps that work with a mouse and with a finger: the usual one, or both with --all.
+ * @param {'desktop' | 'phone'} usual @param {typeof PHONE} [phone] */
+export const devices = (usual, phone = PHONE) => Object.entries({ desktop: DESKTOP, phone }).filter(([name]) => name === usual || IS_ALL);
 
 /** @param {string} name @param {string[]} problems */
 export const tell = (name, problems) => console.log(JSON.stringify({ name, problems }));

@@ -1,9 +1,9 @@
 /** The comparison of designs in the page, with a mouse and with a finger. browser.mjs says how it is started. */
-import { barriers, copyLink, cutOrCovered, DESKTOP, expect, finish, open, PHONE, repeat, shoot, tap, tell } from './browser.mjs';
+import { barriers, copyLink, cutOrCovered, DARK_PHONE, devices, expect, finish, open, repeat, shoot, tap, tell } from './browser.mjs';
 
 const labelled = (/** @type {string} */ words) => `#gallery-picture button[aria-label^="${words}"]`;
 
-for (const [name, device] of Object.entries({ desktop: DESKTOP, phone: { ...PHONE, colorScheme: 'dark' } })) {
+for (const [name, device] of devices('phone', DARK_PHONE)) {
     const page = await open(device);
     const press = (/** @type {string} */ selector) => name === 'phone' ? tap(page, selector) : page.click(selector);
     const says = (/** @type {string} */ words) => page.locator(`#gallery-canvas[aria-label*="${words}" i]`).waitFor();

@@ -1,9 +1,9 @@
 /** The screen of feeds in the page, with a mouse and with a finger. browser.mjs says how it is started. */
-import { barriers, cutOrCovered, DESKTOP, finish, open, PHONE, shoot, tap, tell } from './browser.mjs';
+import { barriers, cutOrCovered, DARK_PHONE, devices, finish, open, shoot, tap, tell } from './browser.mjs';
 
 const labelled = (/** @type {string} */ words) => `#gallery-picture button[aria-label^="${words}"]`;
 
-for (const [name, device] of Object.entries({ desktop: DESKTOP, phone: { ...PHONE, colorScheme: 'dark' } })) {
+for (const [name, device] of devices('desktop', DARK_PHONE)) {
     const page = await open(device);
     const press = (/** @type {string} */ words) => name === 'phone' ? tap(page, labelled(words)) : page.click(labelled(words));
     const says = (/** @type {string} */ words) => page.locator(`#gallery-canvas[aria-label*="${words}" i]`).waitFor();

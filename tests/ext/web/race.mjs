@@ -2,9 +2,10 @@
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { barriers, DESKTOP, expect, file, finish, open, PHONE, shoot, tell } from './browser.mjs';
+import { barriers, DARK_PHONE, DESKTOP, devices, expect, file, finish, IS_ALL, open, shoot, tell } from './browser.mjs';
 
 const program = process.env.SPACELIKE ?? 'spacelike';
+const POLL_MS = 200, MOST_POLLS = 600;
 
 /** The latencies of the user's requests in milliseconds; they alone have the key 20. @param {string} folder @param {string} design */
 function latencies(folder, design) {
@@ -14,7 +15,23 @@ function latencies(folder, design) {
     return rows.filter(row => cell(row, 'key') === 20).map(row => (cell(row, 'completed_ns') - cell(row, 'invoked_ns')) / 1e6);
 }
 
-for (const [name, device] of Object.entries({ desktop: DESKTOP, phone: { ...PHONE, colorScheme: 'dark' } })) {
+/**
+ * A design's first round button is its mark in the plot of normal times, where reads are slower further right. It appears with
+ * the design's first run. Each further run may change the axis, so all marks are measured at once.
+ * @param {any} page @param {string[]} designs @returns {Promise<{x: number}[]>}
+ */
+async function marksOf(page, designs) {
+    for (let poll = 0; poll < MOST_POLLS; poll++) {
+        const marks = await page.evaluate((/** @type {string[]} */ all) => all.map(design =>
+            [...document.querySelectorAll(`#gallery-picture button[aria-label^="Watch “${design}”"]`)].map(button => button.getBoundingClientRect())
+                .find(box => box.width < 30 && Math.abs(box.width - box.height) < 1)), designs);
+        if (marks.every(Boolean)) return marks;
+        await page.waitForTimeout(POLL_MS);
+    }
+    throw new Error(`the plot lacks a mark for one of ${designs}`);
+}
+
+for (const [name, device] of devices('phone', DARK_PHONE)) {
     const page = await open(device, `file://${file}#race`), touch = await page.context().newCDPSession(page);
     const says = (/** @type {string[]} */ ...words) => page.locator(`#race-picture${words.map(one => `[aria-label*="${one}"]`).join('')}`).waitFor({ state: 'attached' });
     const target = (/** @type {string} */ words) => page.locator(`#race-targets button[aria-label^="${words}"]`).first();
@@ -67,14 +84,8 @@ for (const [name, device] of Object.entries({ desktop: DESKTOP, phone: { ...PHON
     await page.goBack();
     await page.locator('#gallery-picture button[aria-label^="Watch “Quorums of one (r: 2)”"]').first().waitFor();
     expect(`${name}: the browser's Back shows the table, with the edited design`, String(await page.isVisible('#race')), 'false');
-    await page.locator('#gallery[aria-busy="false"]').waitFor();
-    /* A design's first round button is its mark in the plot of normal times, where reads are slower further right. */
-    const markOf = async (/** @type {string} */ design) => {
-        const buttons = await page.locator(`#gallery-picture button[aria-label^="Watch “${design}”"]`).all();
-        const boxes = await Promise.all(buttons.map((/** @type {any} */ button) => button.boundingBox()));
-        return boxes.filter(box => box.width < 30 && Math.abs(box.width - box.height) < 1)[0];
-    };
-    const [old, edited] = [await markOf('Quorums of one'), await markOf('Quorums of one (r: 2)')];
+    if (IS_ALL) await page.locator('#gallery[aria-busy="false"]').waitFor();
+    const [old, edited] = await marksOf(page, ['Quorums of one', 'Quorums of one (r: 2)']);
     tell(`${name}: a higher r moves the mark in the PACELC plot`, edited.x > old.x + 80 ? [] : [`from ${old.x} to ${edited.x}`]);
     await shoot(page, `race-table-${name}`);
     await page.close();

@@ -1,5 +1,5 @@
 /** Visits a small site: the front page, the manual, and a challenge that is solved by drawing. browser.mjs says how it is started. */
-import { appears, barriers, copyLink, DESKTOP, expect, file as site, finish, open, PHONE, repeat, shoot, tell, trace } from './browser.mjs';
+import { appears, barriers, copyLink, devices, expect, file as site, finish, open, PHONE, repeat, shoot, tell, trace } from './browser.mjs';
 
 /** @param {string} name @param {object} device @param {string} address */
 async function visitor(name, device, address) {
@@ -130,7 +130,8 @@ async function draw(name, device) {
     await page.close();
 }
 
-for (const visit of [visitFront, readManual, draw].filter(({ name }) => name.match(process.env.SPACELIKE_VISITS ?? ''))) {
-    await Promise.all([visit('desktop', DESKTOP), visit('phone', PHONE)]);
+const VISITS = new Map([[visitFront, devices('desktop')], [readManual, devices('phone')], [draw, devices('phone')]]);
+for (const [visit, chosen] of VISITS) {
+    if (visit.name.match(process.env.SPACELIKE_VISITS ?? '')) await Promise.all(chosen.map(([name, device]) => visit(name, device)));
 }
 await finish();

@@ -2,7 +2,7 @@
  * A newcomer builds a URL shortener, finds that clicks count twice, repairs it, and sends a link: with a mouse, and with a
  * finger. browser.mjs says how it is started.
  */
-import { appears, barriers, copyLink, cutOrCovered, DESKTOP, expect, file, finish, open, PHONE, repeat, shoot, tell, trace } from './browser.mjs';
+import { appears, barriers, copyLink, cutOrCovered, devices, expect, file, finish, open, PHONE, repeat, shoot, tell, trace } from './browser.mjs';
 
 const MOST_CLICKS = 40;
 
@@ -99,6 +99,5 @@ async function walk(name, device) {
     await page.close();
 }
 
-await walk('desktop', DESKTOP);
-await walk('phone', PHONE);
+for (const [name, device] of devices('phone')) await walk(name, device);
 await finish();
