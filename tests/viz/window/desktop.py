@@ -24,12 +24,18 @@ def moves_of(script):
     return done.stdout.splitlines()[:-2] + [f"says {line}" for line in done.stderr.splitlines()]
 
 
+def places_of(*lines):
+    """Where the clicks in these lines of a script go, by their words."""
+    with tempfile.NamedTemporaryFile("w", encoding="utf-8") as script:
+        script.write("\n".join(lines))
+        script.flush()
+        clicks = [move.split(" ", 3) for move in moves_of(script.name) if move.startswith("click ")]
+    return {words: (int(x), int(y)) for _, x, y, words in clicks}
+
+
 def place_of(words, *lines):
     """Where a click on these words goes, after these lines of a script."""
-    with tempfile.NamedTemporaryFile("w", encoding="utf-8") as script:
-        script.write("\n".join([*lines, f"click {words}"]))
-        script.flush()
-        return tuple(map(int, moves_of(script.name)[-1].split()[1:3]))
+    return places_of(*lines, f"click {words}")[words]
 
 
 class Display:
@@ -42,7 +48,8 @@ class Display:
         os.close(write)
         with os.fdopen(read, encoding="ascii") as line:
             number = line.readline().strip()
-        self.environment = {**os.environ, "DISPLAY": f":{number}"}
+        # Xvfb has no graphics card, so SDL would copy each picture through an OpenGL in software.
+        self.environment = {**os.environ, "DISPLAY": f":{number}", "SDL_FRAMEBUFFER_ACCELERATION": "0"}
         self.environment.pop("SDL_VIDEODRIVER", None)
         self.memory = Path(folder) / "Xvfb_screen0"
 
@@ -65,7 +72,7 @@ class Display:
 
 class Window:
     def __init__(self, display, *arguments, cwd=ROOT, command="view", title=r", [0-9.]+ s"):
-        self.display = display
+        self.display, self.found = display, []
         self.process = subprocess.Popen([PROGRAM, command, *arguments], env=display.environment, cwd=cwd,
                                         stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
         self.wait(lambda: re.search(title, self.title()) is not None)
@@ -75,8 +82,11 @@ class Window:
                               capture_output=True, text=True).stdout.strip()
 
     def title(self):
-        found = self.do("search", "--onlyvisible", "--pid", self.process.pid).split()
-        return self.do("getwindowname", found[0]) if found else ""
+        title = self.do("getwindowname", self.found[0]) if self.found else ""
+        if not title:  # the window is not there yet, or SDL has made it anew
+            self.found = self.do("search", "--onlyvisible", "--pid", self.process.pid).split()
+            title = self.do("getwindowname", self.found[0]) if self.found else ""
+        return title
 
     def wait(self, is_so):
         """Waits until the condition holds; False if it never does."""
