@@ -83,7 +83,7 @@ class Window:
 
     def title(self):
         title = self.do("getwindowname", self.found[0]) if self.found else ""
-        if not title:  # the window is not there yet, or SDL has made it anew
+        if not title:  # the window is not there yet, or SDL has replaced it
             self.found = self.do("search", "--onlyvisible", "--pid", self.process.pid).split()
             title = self.do("getwindowname", self.found[0]) if self.found else ""
         return title
