@@ -316,6 +316,7 @@ drawn_runs = executable('search_drawn_runs', 'search/hunt/drawn_runs.c', depende
 test('search-hunt-drawn_results', find_program('search/hunt/drawn_results'), args: drawn_runs, protocol: 'tap', suite: ['quick', 'libraries'])
 endings = find_program('search/hunt/endings')
 test('search-hunt-endings', endings, args: [spacelike, drawn_runs], protocol: 'tap', suite: 'slow')
+test('search-hunt-endings-all', endings, args: [spacelike, drawn_runs, '--all'], protocol: 'tap', suite: 'full')
 test('search-hunt-endings-read', endings, args: [spacelike, drawn_runs, '100'], protocol: 'tap', suite: 'full')
 test('building-core_alone', find_program('building/core_alone'), args: [spacelike, drawn_runs, meson.project_build_root() / 'core'], protocol: 'tap',
   suite: 'strict')
@@ -335,7 +336,7 @@ foreach part : range(1, 3)
     env: {'CLAIMS_SEEDS': '500', 'CLAIMS_IN_TURNS': '1', 'CK_RUN_CASE': 'claims', 'CLAIMS_PART': '@0@/2'.format(part)})
 endforeach
 default_hunts = find_program('search/hunt/default_hunts')
-test('search-hunt-default_hunts', default_hunts, args: [spacelike, 'raft', '1-5000'], protocol: 'tap', suite: 'strict', priority: 10)
+test('search-hunt-default_hunts', default_hunts, args: [spacelike, 'raft', '1-400'], protocol: 'tap', suite: 'strict')
 foreach model, last : {'raft': 120000, 'paxos': 120000, 'quorum': 120000, 'feed': 60000}
   foreach before : range(0, last, 10000)
     part_seeds = '@0@-@1@'.format(before + 1, before + 10000)
@@ -383,12 +384,14 @@ endforeach
 
 # Labels and headlines, against the operations of generated scenarios.
 audit_shown = executable('runs_audit_shown', 'runs/audit/shown.c', dependencies: [viz, models], link_args: quick_link)
+test('account-laws', find_program('account/laws'), args: spacelike, protocol: 'tap', suite: 'slow')
 foreach part : [0, 1]
-  test('account-laws-part@0@'.format(part), find_program('account/laws'), args: [spacelike, part == 0 ? '1-60' : '61-120'], protocol: 'tap', suite: 'slow')
+  test('account-laws-part@0@'.format(part), find_program('account/laws'), args: [spacelike, part == 0 ? '1-60' : '61-120'], protocol: 'tap', suite: 'full')
 endforeach
 test('models-questions', find_program('models/questions'), args: spacelike, protocol: 'tap', suite: 'strict')
 test('models-machine', find_program('models/machine'), args: spacelike, protocol: 'tap', suite: 'quick')
-test('models-load_laws', find_program('models/load_laws'), args: [spacelike, '1-81'], protocol: 'tap', suite: 'strict')
+test('models-load_laws', find_program('models/load_laws'), args: [spacelike, 'some'], protocol: 'tap', suite: 'strict')
+test('models-load_laws-pairs', find_program('models/load_laws'), args: [spacelike, '1-81'], protocol: 'tap', suite: 'full')
 test('models-load_laws-mistakes', find_program('models/load_laws'), args: [spacelike, 'mistakes'], protocol: 'tap', suite: 'strict')
 test('models-load_laws-all', find_program('models/load_laws'), args: [spacelike, 'turn-1000'], protocol: 'tap', suite: 'full')
 test('models-byte_laws', find_program('models/byte_laws'), args: [spacelike, '1-88'], protocol: 'tap', suite: 'slow')
@@ -405,11 +408,15 @@ test('runs-evidence', find_program('runs/evidence'), args: spacelike, protocol: 
 test('account-survival-all', find_program('account/survival'), args: [spacelike, 'turn-500'], protocol: 'tap', suite: 'full')
 test('account-answer_first', find_program('account/answer_first'), args: spacelike, protocol: 'tap', suite: 'slow')
 test('account-cases', find_program('account/cases'), args: spacelike, protocol: 'tap', suite: 'quick')
-test('account-reasons', find_program('account/reasons'), args: [spacelike, '1-12'], protocol: 'tap', suite: 'slow')
+test('account-reasons', find_program('account/reasons'), args: [spacelike, '1-4'], protocol: 'tap', suite: 'slow')
+test('account-reasons-all', find_program('account/reasons'), args: [spacelike, '1-12'], protocol: 'tap', suite: 'full')
 test('account-summary_cases', find_program('account/summary_cases'), args: spacelike, protocol: 'tap', suite: 'slow')
 test('account-simulated', find_program('account/simulated'), args: spacelike, protocol: 'tap', suite: 'quick')
 test('scenario-defaults-cases', find_program('scenario/defaults/cases'), args: spacelike, protocol: 'tap', suite: 'quick')
-test('scenario-defaults-laws', find_program('scenario/defaults/laws'), args: [spacelike, '1-10'], protocol: 'tap', suite: 'slow')
+# Between them, these have each of the five models and a product, in zones and in regions.
+foreach seeds : ['1-3', '5-6', '9-9']
+  test('scenario-defaults-laws-' + seeds, find_program('scenario/defaults/laws'), args: [spacelike, seeds], protocol: 'tap', suite: 'slow')
+endforeach
 test('scenario-defaults-laws-all', find_program('scenario/defaults/laws'), args: [spacelike, '1-200'], protocol: 'tap', suite: 'full')
 test('runs-misleading', find_program('runs/misleading'), args: spacelike, protocol: 'tap', suite: 'quick')
 test('runs-cut_off', find_program('runs/cut_off'), args: spacelike, protocol: 'tap', suite: 'quick')
@@ -427,7 +434,7 @@ foreach name, seeds : {'runs/green': ['201-1100', '1101-2000'], 'command/sweep/d
 endforeach
 
 foreach name : ['one_verdict', 'what_must_not_matter']
-  test('runs-' + name, find_program('runs/unusual' / name), args: [spacelike, '30'], protocol: 'tap', suite: 'slow')
+  test('runs-' + name, find_program('runs/unusual' / name), args: [spacelike, '8'], protocol: 'tap', suite: 'slow')
   test('runs-' + name + '-all', find_program('runs/unusual' / name), args: [spacelike, '500'], protocol: 'tap', suite: 'full')
 endforeach
 test('runs-audit', find_program('runs/audit/audit'), args: [spacelike, audit_shown, '1-20'], protocol: 'tap', suite: ['slow', 'libraries'])
@@ -526,7 +533,6 @@ scripts = {
   'command/sweep/searching': 'slow',
   'models/paxos_duel': 'quick',
   'models/preferred_leader': 'quick',
-  'models/deployed_designs': 'slow',
   'command/hunt/gameday': 'quick',
   'command/hunt/atlas': 'quick libraries',
   'check/lasting_faults': 'quick',
@@ -594,7 +600,7 @@ test('command-hunt-cures-machines', find_program('command/hunt/cures'), args: [s
   protocol: 'tap', suite: 'strict')
 test('command-test-ordinary_changes', find_program('command/test/ordinary_changes'), args: spacelike, protocol: 'tap', suite: 'full')
 test('command-test-given_up', find_program('command/test/given_up'), args: spacelike, protocol: 'tap', suite: 'full')
-test('measure-pages-200', find_program('measure/pages'), args: [spacelike, '200'], protocol: 'tap', suite: 'strict')
+test('measure-pages-200', find_program('measure/pages'), args: [spacelike, '200'], protocol: 'tap', suite: 'full')
 behaviours = executable('check_behaviours', dependencies: checks, link_args: quick_link,
   sources: ['check/invariant/behaviours.c', 'check/invariant/behaviours_paxos.c', 'check/invariant/behaviours_raft.c'])
 test('check-behaviours', behaviours, args: '5000', protocol: 'tap', suite: ['quick', 'sanitizers'])
@@ -609,9 +615,15 @@ test('command-hunt-atlas-all', find_program('command/hunt/atlas'), args: [spacel
 test('command-test-ci_job', find_program('command/test/ci_job'), args: spacelike, protocol: 'tap', suite: 'strict')
 foreach model : ['raft', 'paxos', 'quorum', 'feed']
   test('models-job-' + model, find_program('models/job'), args: [spacelike, model], protocol: 'tap', suite: 'strict')
+  test('models-job-@0@-all'.format(model), find_program('models/job'), args: [spacelike, model, '7s'], protocol: 'tap', suite: 'full')
 endforeach
 
 test('command-base-users_text', find_program('command/base/users_text'), args: [spacelike], protocol: 'tap', suite: 'slow')
+test('models-deployed_designs', find_program('models/deployed_designs'), args: [spacelike, '1'], protocol: 'tap', suite: 'slow')
+test('models-deployed_designs-all', find_program('models/deployed_designs'), args: [spacelike, '4'], protocol: 'tap', suite: 'full')
+test('models-products-all', find_program('models/products'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
+test('models-at_rest-all', find_program('models/at_rest'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
+test('models-machine_settings-all', find_program('models/machine_settings'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
 test('command-base-pairs-all', find_program('command/base/pairs'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
 # The same with 200 comparisons, 20 capacities and 100 scenarios.
 test('command-run-luck-all', find_program('command/run/luck'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
@@ -648,6 +660,7 @@ test('viz-window', find_program('viz/window/real'), args: [spacelike, play_click
 test('viz-window-race', find_program('viz/window/race'), args: [spacelike, play_clicks], protocol: 'tap', suite: ['slow', 'libraries'])
 test('viz-window-feeds', find_program('viz/window/feeds'), args: [spacelike, play_clicks], protocol: 'tap', suite: 'slow')
 test('viz-window-all', find_program('viz/window/real'), args: [spacelike, play_clicks], protocol: 'tap', suite: 'full')
+test('viz-window-race-all', find_program('viz/window/race'), args: [spacelike, play_clicks, '--all'], protocol: 'tap', suite: 'full')
 
 # The pages in Debian's Chromium; playwright-core comes from npm's registry into the build folder.
 test('viz-browser', find_program('viz/report/browser'), args: [spacelike, meson.current_build_dir()], protocol: 'tap', suite: 'full')
@@ -710,6 +723,7 @@ if has_extensions # it also reads reproductions
 endif
 test('fuzz-fuzz_scripts-long', find_program('fuzz/fuzz_scripts'), args: [spacelike, '3000'], protocol: 'tap', suite: 'full')
 test('fuzz-fuzz_programs-long', find_program('fuzz/fuzz_programs'), args: [spacelike, '3000'], protocol: 'tap', suite: 'full')
+test('fuzz-fuzz_commands-long', find_program('fuzz/fuzz_commands'), args: [spacelike, '12'], protocol: 'tap', suite: 'full')
 
 if has_extensions
   subdir('ext')

@@ -150,6 +150,9 @@ test('ext-learn-walk', find_program('learn/walk'), args: [spacelike], protocol: 
 test('ext-explore-explore_counts-all', find_program('explore/explore_counts'), args: [spacelike, '2000000'], protocol: 'tap',
   suite: 'full')
 test('ext-teaching-course-all', find_program('teaching/course'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
+foreach name : ['capacity/capacity', 'rare/rare']
+  test('ext-@0@-all'.format(name.replace('/', '-')), find_program(name), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
+endforeach
 # Every design that solves a challenge must be explained by the challenge's solutions.
 test('scenarios-all-designs', spacelike, args: ['test', meson.project_source_root() / 'scenarios/practice', '--all-designs'],
   protocol: 'tap', suite: 'full')
@@ -177,6 +180,9 @@ foreach part : ['templates=0-5', 'templates=6-11', 'templates=12-99', 'wander=tu
   test('ext-web-page-' + part.replace('=', '-'), find_program('web/page'),
     args: [spacelike, meson.project_build_root(), part], protocol: 'tap', suite: 'full', priority: 10)
 endforeach
+
+test('ext-web-page-all', find_program('web/page'), protocol: 'tap', suite: 'full', priority: 10,
+  args: [spacelike, meson.project_build_root(), 'designs', 'walk', 'atlas', 'wander', 'race', 'feeds', 'site', '--all'])
 
 test('ext-web-scripts', find_program('web/scripts'), args: meson.project_build_root(), protocol: 'tap',
   suite: 'strict')
