@@ -611,7 +611,7 @@ test('check-classic_mistakes', classic_mistakes, args: [spacelike, 'plug-in'], p
 foreach kind : ['plug-in', 'program']
   test('check-classic_mistakes-@0@-all'.format(kind), classic_mistakes, args: [spacelike, kind, '--all'], protocol: 'tap', suite: 'full')
 endforeach
-test('command-hunt-atlas-all', find_program('command/hunt/atlas'), args: [spacelike, '--all'], protocol: 'tap', suite: 'strict')
+test('command-hunt-atlas-all', find_program('command/hunt/atlas'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
 test('command-test-ci_job', find_program('command/test/ci_job'), args: spacelike, protocol: 'tap', suite: 'strict')
 foreach model : ['raft', 'paxos', 'quorum', 'feed']
   test('models-job-' + model, find_program('models/job'), args: [spacelike, model], protocol: 'tap', suite: 'strict')
@@ -624,7 +624,9 @@ test('models-deployed_designs-all', find_program('models/deployed_designs'), arg
 test('models-products-all', find_program('models/products'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
 test('models-at_rest-all', find_program('models/at_rest'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
 test('models-machine_settings-all', find_program('models/machine_settings'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
-test('command-base-pairs-all', find_program('command/base/pairs'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
+foreach name : ['base/pairs', 'base/users_text', 'hunt/hunting', 'hunt/referee', 'sweep/ledger', 'sweep/requirements']
+  test('command-@0@-all'.format(name.replace('/', '-')), find_program('command' / name), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
+endforeach
 # The same with 200 comparisons, 20 capacities and 100 scenarios.
 test('command-run-luck-all', find_program('command/run/luck'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
 test('command-run-printed_commands-all', find_program('command/run/printed_commands'), args: [spacelike, '100'], protocol: 'tap', suite: 'full')
