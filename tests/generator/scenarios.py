@@ -13,7 +13,7 @@ from pathlib import Path
 from random import Random
 
 from generator.language import A, B, C, Language
-from support import program
+from support import program, tap
 
 PLUG_INS = {"small-raft": "small-raft.c", "gateway": "gateway.c", "caspaxos": "model/register.c"}
 # How often a system comes in one round of all systems, if more than once.
@@ -164,8 +164,10 @@ class Draft:
 
     def grow(self):
         scenario = self.bare()
-        if not (yield [scenario])[0]:
+        is_valid, = yield [scenario]
+        if self.model == "libraft" and tap.lacks_libraft(program.PATH):
             return None
+        assert is_valid, f"{json.dumps(scenario)} is not valid; give its model a row in KINDS, USES or NODES"
         faults = {"wild": 3, "trouble": 1, "survive": self.stream("has a fault").random() < 0.2}[self.purpose]
         # The second pass of settings is for the objects that the first has added.
         for stage in (self.places, self.traffic, *[self.fault] * faults, self.expectations, self.settings, self.settings, self.rivals):
@@ -185,6 +187,8 @@ class Draft:
         scenario = {"duration": "24s", "systems": systems, "workload": {"kind": self.kind, "target": "main", "arrivals": {"poisson": "20/s"}}}
         if self.kind in ("feed", "questions"):
             scenario["inputs"] = {"graph": {"users": 50}}
+        if self.model == "rpc":
+            scenario["workload"]["mix"] = {"home": 1}
         if self.model == "application":
             data = {"params": {"data": self.stream("data").choice(["relational", "document", "graph"])}}
             systems |= {name: it | data for name, it in systems.items()}
