@@ -311,7 +311,7 @@ class Draft:
 
     def is_due(self, path, key):
         part = key.split(".")[0]
-        if self.wanted and part not in self.wanted_parts:  # a wanted key may need others beside it, but no more
+        if self.wanted and part not in self.wanted_parts:  # a wanted key may need its neighbours, but no other keys
             return False
         if key == "fault.for":
             return not is_due(str(path), self.seed, 3)
