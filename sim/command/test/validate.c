@@ -8,6 +8,7 @@
 #include "sim/run/script/review.h"
 #include "sim/scenario/cases.h"
 #include "sim/scenario/derive.h"
+#include "sim/scenario/designs.h"
 #include "sim/study/sweep/sweep.h"
 
 #include <stdio.h>
