@@ -680,8 +680,9 @@ test('study-baseline_rates', baseline_rates, protocol: 'tap', suite: 'full',
 
 test('study-stored_baseline', find_program('study/baseline/stored_baseline'), args: [spacelike, '--in-turn'], protocol: 'tap', suite: 'full',
   priority: 10)
-test('scenarios', find_program('runs/own_seeds'), args: [spacelike, 'short'], protocol: 'tap',
+test('scenarios', find_program('runs/own_seeds'), args: [spacelike, 'main'], protocol: 'tap',
   suite: ['first', 'shipped'], priority: 15)
+test('scenarios-stores', find_program('runs/own_seeds'), args: [spacelike, 'stores'], protocol: 'tap', suite: ['quick', 'shipped'], priority: 15)
 test('scenarios-long', find_program('runs/own_seeds'), args: [spacelike, 'long'], protocol: 'tap', suite: ['slow', 'shipped'], priority: 15)
 test('study-released_commands', find_program('study/released_commands'), args: spacelike, protocol: 'tap', suite: 'slow')
 test('runs-stated_numbers', find_program('runs/stated_numbers'), protocol: 'tap', suite: ['quick', 'source'])
