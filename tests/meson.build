@@ -424,7 +424,8 @@ test('runs-ordinary_faults', find_program('runs/ordinary_faults'), args: [spacel
 test('runs-ordinary_faults-all', find_program('runs/ordinary_faults'), args: [spacelike, '1-200'], protocol: 'tap', suite: 'full')
 
 # Scenarios that are drawn from the schema.
-test('runs-green', find_program('runs/green'), args: [spacelike, '1-200', '--keys'], protocol: 'tap', suite: 'strict')
+test('runs-green', find_program('runs/green'), args: [spacelike, '1-200', '--keys'], protocol: 'tap', suite: 'strict',
+  is_parallel: false) # on a shared core, it could outlast the limit of a test
 test('command-sweep-drawn_requirements', find_program('command/sweep/drawn_requirements'), args: [spacelike, '1-60'], protocol: 'tap',
   suite: 'strict')
 foreach name, seeds : {'runs/green': ['201-1100', '1101-2000'], 'command/sweep/drawn_requirements': ['61-530', '531-1000']}
