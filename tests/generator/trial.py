@@ -32,7 +32,7 @@ class Trial:
     def __init__(self):
         self.files = [Path(it).resolve() for it in sys.argv[2:] if it.endswith(".json")]
         self.seeds = range(0) if self.files else tap.seeds_named(sys.argv[2])
-        self.failures = Path(os.environ.get("MESON_BUILD_ROOT", ".")).resolve() / "generated-failures"
+        self.failures = Path("generated-failures").resolve()
         self.folder = tempfile.TemporaryDirectory()
         os.chdir(self.folder.name)
         self.generator = Generator()
