@@ -255,7 +255,7 @@ units = {
   'search/why/test_turning_point': ['quick sanitizers', [brittle]],
   'search/hunt/test_hunt': ['quick sanitizers', [brittle]],
   'runs/test_claimed': ['quick sanitizers', [simulator]],
-  'account/test_table': ['quick sanitizers', [simulator, accounts]],
+  'account/test_table': ['quick sanitizers', [simulator]],
   'search/trial/test_decisions': ['quick sanitizers', [simulator]],
   'search/trial/test_fingerprint': ['quick sanitizers', [simulator]],
   'search/trial/test_trial': ['quick sanitizers', [brittle]],

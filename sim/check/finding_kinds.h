@@ -85,7 +85,7 @@ struct finding_description {
     bool is_of_service;           /* it is about what clients get, so it can fail a hunt */
     bool is_alarm;                /* the released JSON field "alarms" lists it */
     bool is_fixed;                /* "allow" and "deny" cannot change its level */
-    /* Not NULL: with the strict levels it is a failure, under the conditions of sim/account/findings/levels.c. These
+    /* Not NULL: with the strict levels it is a failure, under the conditions of sim/judge/findings/levels.c. These
      * are the checks, and the words in names of metrics, with which a scenario can expect it. */
     const char *expected_by;
 };

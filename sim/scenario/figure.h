@@ -2,7 +2,7 @@
  *
  *     {=write.latency.p50}   {=write.availability in cut}   {=read.count from 20s to 21s}   {=100% - read.availability}
  *
- * All other text is plain, braces included. sim/run/words/answer.h fills in the numbers. */
+ * All other text is plain, braces included. sim/report/answer.h fills in the numbers. */
 #ifndef SIM_SCENARIO_FIGURE_H
 #define SIM_SCENARIO_FIGURE_H
 

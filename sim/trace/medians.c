@@ -1,7 +1,7 @@
 #include "sim/trace/medians.h"
 
-#include "sim/account/twin.h"
 #include "sim/base/memory.h"
+#include "sim/evaluate/control_run.h"
 #include "sim/run/crash.h"
 #include "sim/scenario/places/regions.h"
 #include "sim/trace/critical_paths.h"

@@ -1,7 +1,7 @@
 /* Tables of small histories, worked out by hand. Each region sends a write every 100 ms, from 0 s to 19.9 s, and in the
  * twin it takes 10 ms. Times are in milliseconds. */
-#include "sim/account/service/faults.h"
-#include "sim/account/service/normal.h"
+#include "sim/analysis/service/faults.h"
+#include "sim/analysis/service/normal.h"
 #include "tests/support/check_main.h"
 
 #include <math.h>

@@ -1,8 +1,8 @@
 #include "tests/models/whole_run.h"
 
 #include "models/registry.h"
+#include "sim/run/checks/claimed.h"
 #include "sim/run/run.h"
-#include "sim/run/verdict/claimed.h"
 
 #include <check.h>
 #include <math.h>

@@ -1,5 +1,5 @@
 /* Which failures count as bugs: the models' claims, under which faults they hold, and for which systems. */
-#include "sim/run/verdict/claimed.h"
+#include "sim/run/checks/claimed.h"
 
 #include "tests/support/check_main.h"
 

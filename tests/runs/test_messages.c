@@ -1,8 +1,8 @@
 /* Workloads of messages: what consumers do and when, and that each guarantee is judged by the outcomes of the
  * messages. */
 #include "sim/measure/messages/messages.h"
+#include "sim/report/story/story.h"
 #include "sim/run/run.h"
-#include "sim/run/words/story/story.h"
 #include "tests/runs/toy.h"
 
 #include <stdio.h>

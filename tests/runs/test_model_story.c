@@ -1,8 +1,8 @@
 /* Lines that models add to the story of a run: exact texts from whole runs. */
 #include "models/registry.h"
 #include "sim/base/extensions.h"
+#include "sim/report/story/story.h"
 #include "sim/run/run.h"
-#include "sim/run/words/story/story.h"
 #include "tests/runs/toy.h"
 
 #include <stdio.h>

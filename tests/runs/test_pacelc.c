@@ -1,5 +1,5 @@
 /* PACELC labels of whole runs: Raft over two partitioned regions, with clients in both. */
-#include "sim/run/pacelc.h"
+#include "sim/judge/pacelc.h"
 #include "sim/study/sweep/record.h"
 #include "tests/runs/toy.h"
 

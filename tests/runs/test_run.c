@@ -1,10 +1,10 @@
 /* Whole runs: exact times, steps, determinism, the story and the summary. */
 #include "sim/base/extensions.h"
 #include "sim/check/invariant/step_stuck.h"
+#include "sim/report/story/story.h"
+#include "sim/report/summary/summary.h"
 #include "sim/run/run.h"
-#include "sim/run/summary/summary.h"
 #include "sim/run/words/phrase.h"
-#include "sim/run/words/story/story.h"
 #include "tests/runs/toy.h"
 
 #include <cjson/cJSON.h>

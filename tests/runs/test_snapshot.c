@@ -1,8 +1,8 @@
 /* Snapshots of whole runs: whatever the fault, the run continues after a restore exactly as it did after the save,
  * to the last bit of the history, the probes and the summary. */
+#include "sim/report/story/story.h"
+#include "sim/report/summary/summary.h"
 #include "sim/run/run.h"
-#include "sim/run/summary/summary.h"
-#include "sim/run/words/story/story.h"
 #include "tests/runs/toy.h"
 
 #include <stdio.h>

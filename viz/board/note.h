@@ -2,7 +2,7 @@
 #ifndef VIZ_BOARD_NOTE_H
 #define VIZ_BOARD_NOTE_H
 
-#include "sim/account/headline.h"
+#include "sim/report/headline.h"
 #include "sim/run/words/phrase.h"
 #include "viz/board/glance.h"
 

@@ -1,5 +1,5 @@
 /* How long operations took: the distribution and its tail. */
-#include "sim/account/service/periods.h"
+#include "sim/analysis/service/periods.h"
 #include "sim/base/memory.h"
 #include "viz/charts/chart.h"
 #include "viz/charts/charts.h"

@@ -1,6 +1,6 @@
 #include "viz/charts/saved_table.h"
 
-#include "sim/account/service/cells.h"
+#include "sim/analysis/service/cells.h"
 #include "viz/charts/chart.h"
 #include "viz/run/saved/saved_summary.h"
 

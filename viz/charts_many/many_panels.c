@@ -1,6 +1,6 @@
 /* Shared by charts of many runs: panels, scales and texts. */
 #include "sim/measure/measure.h"
-#include "sim/run/words/metric_words.h"
+#include "sim/report/metric_words.h"
 #include "viz/charts_many/charts_many.h"
 
 #include <ctype.h>

@@ -1,6 +1,6 @@
 #include "viz/choice/feed_trial.h"
 
-#include "sim/account/feed_facts.h"
+#include "sim/analysis/feed_facts.h"
 #include "sim/format/json.h"
 #include "sim/load/aim.h"
 #include "sim/measure/feeds/fan_out.h"

@@ -1,5 +1,5 @@
 /* Reads results of many runs from a sweep's store. */
-#include "sim/account/findings/finding.h"
+#include "sim/judge/findings/finding.h"
 #include "sim/measure/metric.h"
 #include "sim/scenario/figure.h"
 #include "sim/study/sweep/points.h"

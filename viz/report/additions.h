@@ -2,9 +2,9 @@
 #ifndef VIZ_REPORT_ADDITIONS_H
 #define VIZ_REPORT_ADDITIONS_H
 
+#include "sim/analysis/utilisation.h"
 #include "sim/base/extensions.h"
-#include "sim/run/fullness.h"
-#include "sim/run/words/sentence.h"
+#include "sim/report/sentence.h"
 
 struct html_addition {
     /* The first two return true if they have written a story, which then replaces that of the core. */

@@ -3,7 +3,7 @@
 #ifndef VIZ_REPORT_HTML_H
 #define VIZ_REPORT_HTML_H
 
-#include "sim/run/fullness.h"
+#include "sim/analysis/utilisation.h"
 #include "viz/report/html_page.h"
 
 struct run_account;

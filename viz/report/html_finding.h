@@ -2,7 +2,7 @@
 #ifndef VIZ_REPORT_HTML_FINDING_H
 #define VIZ_REPORT_HTML_FINDING_H
 
-#include "sim/run/words/sentence.h"
+#include "sim/report/sentence.h"
 #include "viz/run/facts.h"
 #include "viz/run/violation/counterexample.h"
 

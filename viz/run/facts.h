@@ -5,9 +5,9 @@
 
 #include "sim/machine/outside.h"
 #include "sim/measure/clients/budget.h"
+#include "sim/report/pacelc_words.h"
+#include "sim/report/story/story.h"
 #include "sim/run/run.h"
-#include "sim/run/words/pacelc_words.h"
-#include "sim/run/words/story/story.h"
 
 #include "viz/canvas/reduce.h"
 #include "viz/canvas/theme.h"

@@ -1,8 +1,8 @@
 #include "viz/run/request_marks.h"
 
-#include "sim/account/service/requests.h"
-#include "sim/account/service/stops.h"
-#include "sim/account/service/table.h"
+#include "sim/analysis/service/requests.h"
+#include "sim/analysis/service/stops.h"
+#include "sim/analysis/service/table.h"
 #include "sim/base/memory.h"
 #include "sim/load/judged.h"
 #include "sim/measure/evidence.h"

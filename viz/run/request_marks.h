@@ -4,7 +4,7 @@
 #ifndef VIZ_RUN_REQUEST_MARKS_H
 #define VIZ_RUN_REQUEST_MARKS_H
 
-#include "sim/account/service/cells.h"
+#include "sim/analysis/service/cells.h"
 #include "viz/run/facts.h"
 
 enum mark_outcome { MARK_SERVED, MARK_FAILED, MARK_WAITED /* for the end of a fault, so it was not served either */ };

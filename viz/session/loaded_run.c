@@ -1,12 +1,12 @@
 #include "viz/session/loaded_run.h"
 
-#include "sim/account/service/table.h"
+#include "sim/analysis/service/table.h"
 #include "sim/base/memory.h"
 #include "sim/base/range.h"
 #include "sim/base/room.h"
-#include "sim/run/verdict/unchanged.h"
-#include "sim/run/words/causes/why_lines.h"
-#include "sim/run/words/check_words.h"
+#include "sim/judge/unchanged.h"
+#include "sim/report/causes/why_lines.h"
+#include "sim/report/check_words.h"
 #include "viz/board/note.h"
 
 #include <math.h>

@@ -2,9 +2,9 @@
 #ifndef VIZ_SESSION_LOADED_RUN_H
 #define VIZ_SESSION_LOADED_RUN_H
 
-#include "sim/account/account.h"
-#include "sim/run/words/goals.h"
-#include "sim/run/words/sentence.h"
+#include "sim/evaluate/evaluate.h"
+#include "sim/report/goals.h"
+#include "sim/report/sentence.h"
 #include "sim/trace/critical_path.h"
 #include "viz/run/architecture.h"
 #include "viz/run/facts.h"

@@ -1,6 +1,6 @@
 /* What the window says: answers, why they took that long, and faults. All of it comes from the recording. */
 #include "viz/session/narration.h"
-#include "sim/account/design_facts.h"
+#include "sim/analysis/design_facts.h"
 #include "sim/base/memory.h"
 #include "sim/trace/path_terms.h"
 #include "viz/run/message_names.h"

@@ -1,11 +1,11 @@
 #include "viz/session/recording.h"
 
-#include "sim/account/feed_facts.h"
-#include "sim/account/service/table.h"
+#include "sim/analysis/feed_facts.h"
+#include "sim/analysis/service/table.h"
 #include "sim/base/memory.h"
 #include "sim/load/aim.h"
 #include "sim/measure/feeds/pages.h"
-#include "sim/run/words/fault_words.h"
+#include "sim/report/fault_words.h"
 #include "sim/scenario/places/regions.h"
 #include "viz/session/own_messages.h"
 

@@ -2,8 +2,8 @@
 #ifndef VIZ_SESSION_RECORDING_H
 #define VIZ_SESSION_RECORDING_H
 
-#include "sim/account/account.h"
-#include "sim/run/words/story/story.h"
+#include "sim/evaluate/evaluate.h"
+#include "sim/report/story/story.h"
 #include "sim/trace/critical_path.h"
 #include "viz/session/place_names.h"
 

@@ -1,6 +1,6 @@
 #include "viz/session/scores.h"
 
-#include "sim/account/service/table.h"
+#include "sim/analysis/service/table.h"
 #include "sim/base/memory.h"
 #include "viz/canvas/reduce.h"
 #include "viz/run/page_lanes.h"

@@ -1,6 +1,6 @@
 #include "viz/session/session.h"
 
-#include "sim/account/survival/survival.h"
+#include "sim/analysis/survival/survival.h"
 #include "sim/base/memory.h"
 #include "sim/run/crash.h"
 #include "sim/scenario/derive.h"

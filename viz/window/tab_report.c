@@ -1,6 +1,6 @@
 /* The tab Report: for each run, the sections of the terminal's report, from the same words. */
-#include "sim/run/words/answer.h"
-#include "sim/run/words/check_words.h"
+#include "sim/report/answer.h"
+#include "sim/report/check_words.h"
 #include "sim/run/words/names.h"
 #include "sim/study/choice/sections.h"
 #include "sim/study/choice/words.h"

@@ -3,7 +3,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/visible.h"
 #include "sim/command/base/additions.h"
-#include "sim/run/summary/summary.h"
+#include "sim/report/summary/summary.h"
 
 #include <stdarg.h>
 #include <stdlib.h>

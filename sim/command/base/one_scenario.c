@@ -4,9 +4,9 @@
 #include "sim/command/base/additions.h"
 #include "sim/command/base/pages/link.h"
 #include "sim/command/base/terminal/progress.h"
+#include "sim/report/summary/summary.h"
 #include "sim/run/crash.h"
 #include "sim/run/script/review.h"
-#include "sim/run/summary/summary.h"
 #include "sim/scenario/cases.h"
 
 #include <math.h>

@@ -9,7 +9,7 @@
 #include "sim/command/base/plugin.h"
 #include "sim/host/cores.h"
 #include "sim/measure/metric.h"
-#include "sim/run/summary/summary.h"
+#include "sim/report/summary/summary.h"
 #include "sim/scenario/cases.h"
 #include "sim/scenario/designs.h"
 #include "sim/scenario/script/script.h"

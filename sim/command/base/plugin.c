@@ -6,8 +6,8 @@
 #include "sim/base/text.h"
 #include "sim/format/file.h"
 #include "sim/machine/family.h"
+#include "sim/report/summary/summary.h"
 #include "sim/run/crash.h"
-#include "sim/run/summary/summary.h"
 
 #include <dlfcn.h>
 #include <inttypes.h>

@@ -1,8 +1,8 @@
 #include "sim/command/base/varied_replicas.h"
 
-#include "sim/account/assumed.h"
 #include "sim/base/memory.h"
 #include "sim/base/shell.h"
+#include "sim/report/assumed.h"
 #include "sim/scenario/designs.h"
 
 #include <stdio.h>

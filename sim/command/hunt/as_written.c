@@ -1,7 +1,7 @@
 #include "sim/command/hunt/as_written.h"
 
-#include "sim/account/account.h"
 #include "sim/base/memory.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/host/workers.h"
 #include "sim/search/trial/trial.h"
 

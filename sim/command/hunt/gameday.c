@@ -13,7 +13,7 @@
 #include "sim/command/report/report_guesses.h"
 #include "sim/format/json_write.h"
 #include "sim/host/stop.h"
-#include "sim/run/verdict/claimed.h"
+#include "sim/run/checks/claimed.h"
 #include "sim/scenario/designs.h"
 
 #include <inttypes.h>

@@ -13,8 +13,8 @@
 #include "sim/command/report/report.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
+#include "sim/report/expectation.h"
 #include "sim/run/slow_run.h"
-#include "sim/run/words/expectation.h"
 #include "sim/search/trial/trial.h"
 #include "viz/atlas/atlas_gallery.h"
 

@@ -1,7 +1,6 @@
 /* spacelike hunt: tries random faults from random seeds until something breaks. */
 #include "sim/command/hunt/hunt.h"
 
-#include "sim/account/account.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/command/base/command.h"
@@ -21,9 +20,10 @@
 #include "sim/command/hunt/hunt_print.h"
 #include "sim/command/hunt/unjudged.h"
 #include "sim/command/report/report_findings.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/format/output.h"
 #include "sim/host/stop.h"
-#include "sim/run/summary/summary.h"
+#include "sim/report/summary/summary.h"
 #include "sim/scenario/designs.h"
 #include "sim/scenario/script/script.h"
 #include "sim/search/hunt/goal.h"

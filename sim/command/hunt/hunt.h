@@ -2,8 +2,8 @@
 #ifndef SIM_COMMAND_HUNT_HUNT_H
 #define SIM_COMMAND_HUNT_HUNT_H
 
-#include "sim/account/findings/finding.h"
 #include "sim/command/base/command.h"
+#include "sim/judge/findings/finding.h"
 
 struct hunt_order {
     const char *operand; /* a model, or the path of a scenario */

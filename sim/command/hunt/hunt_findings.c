@@ -1,7 +1,7 @@
 #include "sim/command/hunt/hunt_findings.h"
 
 #include "sim/check/checks.h"
-#include "sim/run/verdict/claimed.h"
+#include "sim/run/checks/claimed.h"
 
 static void add_failures(const struct hunt_result *result, struct findings *findings) {
     for (const struct hunt_finding *it = result->findings; it < result->findings + result->finding_count; it++) {

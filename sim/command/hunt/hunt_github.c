@@ -2,7 +2,7 @@
 
 #include "sim/command/base/github.h"
 #include "sim/command/hunt/assumed.h"
-#include "sim/run/summary/summary.h"
+#include "sim/report/summary/summary.h"
 #include "sim/run/words/phrase.h"
 
 #include <inttypes.h>

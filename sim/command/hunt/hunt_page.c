@@ -2,7 +2,7 @@
 
 #include "sim/command/base/pages/playable.h"
 #include "sim/command/hunt/unjudged.h"
-#include "sim/run/summary/summary.h"
+#include "sim/report/summary/summary.h"
 #include "viz/report/html_cases.h"
 
 #include <string.h>

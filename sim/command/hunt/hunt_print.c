@@ -8,7 +8,7 @@
 #include "sim/command/hunt/waived.h"
 #include "sim/format/json_write.h"
 #include "sim/host/stop.h"
-#include "sim/run/summary/summary.h"
+#include "sim/report/summary/summary.h"
 #include "sim/run/words/phrase.h"
 
 #include <inttypes.h>

@@ -3,7 +3,7 @@
 #include "sim/base/memory.h"
 #include "sim/check/checks.h"
 #include "sim/command/base/plugin.h"
-#include "sim/run/words/expectation.h"
+#include "sim/report/expectation.h"
 #include "sim/search/hunt/goal.h"
 
 #include <stdlib.h>

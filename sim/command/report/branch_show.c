@@ -5,8 +5,8 @@
 #include "sim/command/base/terminal/table.h"
 #include "sim/format/json_write.h"
 #include "sim/measure/metric.h"
-#include "sim/run/summary/summary.h"
-#include "sim/run/words/expectation.h"
+#include "sim/report/expectation.h"
+#include "sim/report/summary/summary.h"
 #include "sim/run/words/names.h"
 
 #include <stdlib.h>

@@ -3,7 +3,7 @@
 #define SIM_COMMAND_REPORT_BRANCH_SHOW_H
 
 #include "sim/command/report/report.h"
-#include "sim/run/words/story/story.h"
+#include "sim/report/story/story.h"
 
 struct future_metric {
     char *name;

@@ -2,7 +2,7 @@
 #ifndef SIM_COMMAND_REPORT_REPORT_H
 #define SIM_COMMAND_REPORT_REPORT_H
 
-#include "sim/run/fullness.h"
+#include "sim/analysis/utilisation.h"
 
 #include <stdio.h>
 

@@ -1,7 +1,7 @@
 #include "sim/command/report/report_advice.h"
 
 #include "sim/command/report/report.h"
-#include "sim/run/words/causes/retry_words.h"
+#include "sim/report/causes/retry_words.h"
 
 #include <string.h>
 

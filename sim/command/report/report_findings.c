@@ -1,6 +1,6 @@
 #include "sim/command/report/report_findings.h"
 
-#include "sim/account/service/periods.h"
+#include "sim/analysis/service/periods.h"
 #include "sim/base/memory.h"
 #include "sim/command/base/terminal/terminal.h"
 #include "sim/command/report/report.h"

@@ -2,8 +2,8 @@
 #ifndef SIM_COMMAND_REPORT_REPORT_FINDINGS_H
 #define SIM_COMMAND_REPORT_REPORT_FINDINGS_H
 
-#include "sim/account/findings/finding.h"
 #include "sim/command/base/command.h"
+#include "sim/judge/findings/finding.h"
 
 #include <stdio.h>
 

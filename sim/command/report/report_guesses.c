@@ -1,7 +1,7 @@
 #include "sim/command/report/report_guesses.h"
 
 #include "sim/command/report/report.h"
-#include "sim/run/summary/summary.h"
+#include "sim/report/summary/summary.h"
 
 #include <math.h>
 #include <stdlib.h>

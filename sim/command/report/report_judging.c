@@ -3,7 +3,7 @@
 #include "sim/base/memory.h"
 #include "sim/command/base/command.h"
 #include "sim/command/base/pages/link.h"
-#include "sim/run/summary/summary.h"
+#include "sim/report/summary/summary.h"
 #include "sim/run/words/phrase.h"
 #include "sim/scenario/cases.h"
 #include "sim/scenario/derive.h"

@@ -2,7 +2,7 @@
 #ifndef SIM_COMMAND_REPORT_REPORT_MOVED_H
 #define SIM_COMMAND_REPORT_REPORT_MOVED_H
 
-#include "sim/run/moved_metrics.h"
+#include "sim/report/moved_metrics.h"
 
 #include <stdio.h>
 

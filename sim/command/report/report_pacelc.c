@@ -1,11 +1,11 @@
 /* The PACELC section of a run's report. */
 #include "sim/command/report/report_pacelc.h"
 
-#include "sim/account/account.h"
 #include "sim/command/base/terminal/table.h"
+#include "sim/evaluate/evaluate.h"
+#include "sim/judge/pacelc.h"
 #include "sim/measure/cut_off.h"
-#include "sim/run/pacelc.h"
-#include "sim/run/words/pacelc_words.h"
+#include "sim/report/pacelc_words.h"
 #include "sim/run/words/phrase.h"
 
 enum { NUMBER_BYTES = 32 };

@@ -1,7 +1,7 @@
 #include "sim/command/report/report_pages.h"
 
 #include "sim/command/base/terminal/table.h"
-#include "sim/run/summary/summary_pages.h"
+#include "sim/report/summary/summary_pages.h"
 #include "sim/run/words/names.h"
 
 #include <stdlib.h>

@@ -1,8 +1,8 @@
 #include "sim/command/report/report_sections.h"
 
-#include "sim/account/simulated.h"
 #include "sim/command/base/terminal/terminal.h"
 #include "sim/command/report/report.h"
+#include "sim/report/simulated.h"
 #include "sim/study/choice/sections.h"
 #include "sim/study/choice/words.h"
 

@@ -1,8 +1,8 @@
 #include "sim/command/report/report_steps.h"
 
 #include "sim/command/base/command.h"
-#include "sim/run/summary/summary.h"
-#include "sim/run/transcript/causes_words.h"
+#include "sim/report/story/steps_words.h"
+#include "sim/report/summary/summary.h"
 
 enum { STEP_COLUMNS = 120 }; /* at most */
 

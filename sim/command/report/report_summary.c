@@ -6,7 +6,7 @@
 #include "sim/command/report/report_service.h"
 #include "sim/load/judged.h"
 #include "sim/measure/metric.h"
-#include "sim/run/words/causes/why_lines.h"
+#include "sim/report/causes/why_lines.h"
 #include "sim/study/choice/words.h"
 
 enum { NUMBER_BYTES = 32 };

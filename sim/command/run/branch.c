@@ -9,10 +9,10 @@
 #include "sim/command/report/branch_show.h"
 #include "sim/command/report/state.h"
 #include "sim/host/stop.h"
+#include "sim/judge/unchanged.h"
+#include "sim/report/summary/summary.h"
 #include "sim/run/branch.h"
 #include "sim/run/crash.h"
-#include "sim/run/summary/summary.h"
-#include "sim/run/verdict/unchanged.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* spacelike diff: finds the first difference between two runs, and its effects. */
-#include "sim/run/diff.h"
+#include "sim/study/diff/diff.h"
 #include "sim/base/memory.h"
 #include "sim/command/base/command.h"
 #include "sim/command/base/decisions_format.h"

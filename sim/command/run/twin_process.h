@@ -3,7 +3,7 @@
 #ifndef SIM_COMMAND_RUN_TWIN_PROCESS_H
 #define SIM_COMMAND_RUN_TWIN_PROCESS_H
 
-#include "sim/account/account.h"
+#include "sim/evaluate/evaluate.h"
 
 struct twin_process {
     struct worker_process *worker; /* NULL: there is none */

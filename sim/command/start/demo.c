@@ -6,7 +6,7 @@
 #include "sim/command/report/report_service.h"
 #include "sim/command/sweep/choice_runs.h"
 #include "sim/command/sweep/choice_show.h"
-#include "sim/run/words/sentence.h"
+#include "sim/report/sentence.h"
 #include "sim/study/choice/words.h"
 
 #include <stdlib.h>

@@ -13,7 +13,7 @@
 #include "sim/command/sweep/sweeping.h"
 #include "sim/format/output.h"
 #include "sim/host/stop.h"
-#include "sim/run/summary/summary.h"
+#include "sim/report/summary/summary.h"
 #include "sim/scenario/cases.h"
 #include "sim/scenario/designs.h"
 #include "sim/study/sweep/points.h"

@@ -1,9 +1,9 @@
 #include "sim/command/sweep/baseline_words.h"
 
-#include "sim/account/service/periods.h"
-#include "sim/account/service/setting.h"
+#include "sim/analysis/service/periods.h"
+#include "sim/analysis/service/setting.h"
 #include "sim/measure/metric.h"
-#include "sim/run/words/pacelc_words.h"
+#include "sim/report/pacelc_words.h"
 #include "sim/study/sweep/record.h"
 
 #include <inttypes.h>

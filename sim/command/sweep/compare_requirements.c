@@ -11,7 +11,7 @@
 #include "sim/command/sweep/requirement_show.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
-#include "sim/run/summary/summary.h"
+#include "sim/report/summary/summary.h"
 #include "sim/scenario/derive.h"
 #include "sim/study/requirements/runs.h"
 #include "viz/choice/requirement_picture.h"

@@ -3,7 +3,7 @@
 
 #include "sim/base/units.h"
 #include "sim/command/report/report.h"
-#include "sim/run/words/pacelc_words.h"
+#include "sim/report/pacelc_words.h"
 
 #include <inttypes.h>
 #include <string.h>

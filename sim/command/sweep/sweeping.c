@@ -10,7 +10,7 @@
 #include "sim/host/cores.h"
 #include "sim/host/stop.h"
 #include "sim/measure/systems/counted.h"
-#include "sim/run/summary/summary.h"
+#include "sim/report/summary/summary.h"
 #include "sim/scenario/designs.h"
 #include "sim/scenario/read/alias.h"
 #include "sim/study/sweep/requested_seeds.h"

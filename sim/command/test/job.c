@@ -8,7 +8,7 @@
 #include "sim/command/sweep/baseline.h"
 #include "sim/format/output.h"
 #include "sim/host/stop.h"
-#include "sim/run/summary/summary.h"
+#include "sim/report/summary/summary.h"
 #include "sim/run/words/phrase.h"
 #include "sim/scenario/script/script.h"
 #include "sim/study/baseline/baseline.h"

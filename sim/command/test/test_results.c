@@ -10,7 +10,7 @@
 #include "sim/format/json_write.h"
 #include "sim/format/output.h"
 #include "sim/host/stop.h"
-#include "sim/run/words/expectation.h"
+#include "sim/report/expectation.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/designs.h"
 #include "viz/report/html_account.h"

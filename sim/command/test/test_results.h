@@ -2,9 +2,9 @@
 #ifndef SIM_COMMAND_TEST_TEST_RESULTS_H
 #define SIM_COMMAND_TEST_TEST_RESULTS_H
 
-#include "sim/account/findings/finding.h"
 #include "sim/command/base/additions.h"
 #include "sim/command/base/paths.h"
+#include "sim/judge/findings/finding.h"
 
 #define TEST_STOPPED "not run, because the tests were stopped"
 

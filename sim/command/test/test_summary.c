@@ -1,10 +1,10 @@
 /* What spacelike test prints on a terminal or for a job, in place of TAP. */
 #include "sim/command/test/test_results.h"
 
-#include "sim/account/findings/curable.h"
 #include "sim/command/report/report.h"
 #include "sim/command/report/report_findings.h"
-#include "sim/run/summary/summary.h"
+#include "sim/judge/findings/curable.h"
+#include "sim/report/summary/summary.h"
 
 #include <stdlib.h>
 #include <string.h>

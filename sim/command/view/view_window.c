@@ -3,8 +3,8 @@
 #include "sim/command/base/one_scenario.h"
 #include "sim/command/base/pages/link.h"
 #include "sim/command/view/view.h"
+#include "sim/report/summary/summary.h"
 #include "sim/run/crash.h"
-#include "sim/run/summary/summary.h"
 
 #include <string.h>
 #include <sys/stat.h>

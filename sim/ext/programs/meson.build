@@ -25,10 +25,10 @@ ext_learn += files(
   'compose/service_files.c',
   'compose/service_keys.c',
 )
-ext_run += files(
-  'run/images.c',
-  'run/mentions.c',
-  'run/notes.c',
+ext_report += files(
+  'report/images.c',
+  'report/mentions.c',
+  'report/notes.c',
 )
 ext_search += files(
   'search/calm_run.c',

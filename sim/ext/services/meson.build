@@ -1,7 +1,7 @@
 # sim/meson.build adds the folder `design`, which is a library of its own.
-ext_account += files(
-  'account/addition.c',
-  'account/later_work.c',
+ext_analysis += files(
+  'analysis/addition.c',
+  'analysis/later_work.c',
 )
 ext_check += files(
   'check/designs.c',
@@ -26,23 +26,23 @@ ext_measure += files(
   'measure/requests.c',
   'measure/table_data.c',
 )
-ext_run += files(
-  'run/addition.c',
-  'run/design_sheets.c',
-  'run/failures.c',
-  'run/handler_times.c',
-  'run/lock_waits.c',
-  'run/summary_design.c',
-  'run/cause.c',
-  'run/consumer_course.c',
-  'run/consumer_troubles.c',
-  'run/failure_words.c',
-  'run/lock_words.c',
-  'run/request_story.c',
-  'run/request_words.c',
-  'run/request_work.c',
-  'run/hot_key.c',
-  'run/subject_words.c',
+ext_report += files(
+  'report/addition.c',
+  'report/design_sheets.c',
+  'report/failures.c',
+  'report/handler_times.c',
+  'report/lock_waits.c',
+  'report/summary_design.c',
+  'report/cause.c',
+  'report/consumer_course.c',
+  'report/consumer_troubles.c',
+  'report/failure_words.c',
+  'report/lock_words.c',
+  'report/request_story.c',
+  'report/request_words.c',
+  'report/request_work.c',
+  'report/hot_key.c',
+  'report/subject_words.c',
 )
 ext_reader += files(
   'scenario/addition.c',

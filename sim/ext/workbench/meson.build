@@ -1,8 +1,8 @@
 ext_command += files(
   'command/web_page.c',
 )
-ext_run += files(
-  'run/metric_noise.c',
+ext_report += files(
+  'report/metric_noise.c',
 )
 ext_scenario += files(
   'scenario/arrows.c',

@@ -2,9 +2,9 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/visible.h"
+#include "sim/run/settle.h"
 #include "sim/run/transcript/recorder.h"
 #include "sim/run/transcript/step_words.h"
-#include "sim/run/verdict/settle.h"
 #include "sim/run/words/names.h"
 
 #include <ctype.h>

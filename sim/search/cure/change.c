@@ -1,6 +1,6 @@
 #include "sim/search/cure/change.h"
 
-#include "sim/account/design_facts.h"
+#include "sim/analysis/design_facts.h"
 #include "sim/base/units.h"
 #include "sim/scenario/model_traits.h"
 #include "sim/search/cure/restate.h"

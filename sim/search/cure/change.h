@@ -3,8 +3,8 @@
 #ifndef SIM_SEARCH_CURE_CHANGE_H
 #define SIM_SEARCH_CURE_CHANGE_H
 
-#include "sim/account/findings/finding.h"
 #include "sim/format/json.h"
+#include "sim/judge/findings/finding.h"
 #include "sim/scenario/scenario.h"
 
 enum { CHANGE_MOST_STEPS = 2, CHANGE_MOST_HALVES = 20 };

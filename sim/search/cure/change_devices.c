@@ -2,7 +2,7 @@
  * be. */
 #include "sim/search/cure/change.h"
 
-#include "sim/account/design_facts.h"
+#include "sim/analysis/design_facts.h"
 
 #include <math.h>
 

@@ -1,8 +1,8 @@
 /* The tests that a change must pass after it has helped with one seed. */
 #include "sim/search/cure/cure_runs.h"
 
-#include "sim/account/findings/culprit.h"
 #include "sim/base/memory.h"
+#include "sim/diagnose/limiting_setting.h"
 #include "sim/host/stop.h"
 #include "sim/search/cure/aim.h"
 #include "sim/search/hunt/hunt.h"

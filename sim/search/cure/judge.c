@@ -1,11 +1,11 @@
 #include "sim/search/cure/judge.h"
 
-#include "sim/account/design_facts.h"
-#include "sim/account/findings/culprit.h"
-#include "sim/account/findings/curable.h"
+#include "sim/analysis/design_facts.h"
 #include "sim/check/progress/majority.h"
+#include "sim/diagnose/limiting_setting.h"
+#include "sim/judge/findings/curable.h"
 #include "sim/measure/clients/loss.h"
-#include "sim/run/verdict/claimed.h"
+#include "sim/run/checks/claimed.h"
 #include "sim/scenario/model_traits.h"
 
 #include <math.h>

@@ -2,8 +2,8 @@
 #ifndef SIM_SEARCH_CURE_JUDGE_H
 #define SIM_SEARCH_CURE_JUDGE_H
 
-#include "sim/account/account.h"
 #include "sim/base/units.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/search/cure/change.h"
 #include "sim/search/cure/symptom.h"
 

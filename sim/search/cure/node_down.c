@@ -1,8 +1,8 @@
 #include "sim/search/cure/node_down.h"
 
-#include "sim/account/design_facts.h"
-#include "sim/account/feed_facts.h"
-#include "sim/account/service/periods.h"
+#include "sim/analysis/design_facts.h"
+#include "sim/analysis/feed_facts.h"
+#include "sim/analysis/service/periods.h"
 #include "sim/format/json.h"
 #include "sim/run/run.h"
 #include "sim/scenario/derive.h"

@@ -2,7 +2,7 @@
  * way needs a longer deadline, so it is no cure. But a reader should know it, and so it is tried here. */
 #include "sim/search/cure/cure_runs.h"
 
-#include "sim/account/design_facts.h"
+#include "sim/analysis/design_facts.h"
 #include "sim/base/memory.h"
 #include "sim/scenario/common_name.h"
 #include "sim/scenario/model_traits.h"

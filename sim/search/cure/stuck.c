@@ -3,9 +3,9 @@
  * model: more time, and a fresh cluster that has only the lasting faults. */
 #include "sim/search/cure/cure_runs.h"
 
-#include "sim/account/findings/curable.h"
 #include "sim/check/progress/majority.h"
 #include "sim/host/workers.h"
+#include "sim/judge/findings/curable.h"
 #include "sim/scenario/derive.h"
 #include "sim/search/trial/excuse.h"
 

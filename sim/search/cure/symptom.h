@@ -3,7 +3,7 @@
 #ifndef SIM_SEARCH_CURE_SYMPTOM_H
 #define SIM_SEARCH_CURE_SYMPTOM_H
 
-#include "sim/account/account.h"
+#include "sim/evaluate/evaluate.h"
 
 struct cure_goal;
 

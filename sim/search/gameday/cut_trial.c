@@ -1,6 +1,6 @@
 #include "sim/search/gameday/cut_trial.h"
 
-#include "sim/account/service/table.h"
+#include "sim/analysis/service/table.h"
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
 #include "sim/check/progress/majority.h"

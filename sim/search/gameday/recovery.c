@@ -1,7 +1,7 @@
 #include "sim/search/gameday/recovery.h"
 
-#include "sim/account/service/counting.h"
-#include "sim/account/service/table.h"
+#include "sim/analysis/service/counting.h"
+#include "sim/analysis/service/table.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/format/json.h"

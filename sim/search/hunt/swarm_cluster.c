@@ -2,7 +2,7 @@
 #include "sim/base/maths.h"
 #include "sim/base/units.h"
 #include "sim/format/json.h"
-#include "sim/run/verdict/claimed.h"
+#include "sim/run/checks/claimed.h"
 #include "sim/scenario/model_traits.h"
 #include "sim/search/hunt/swarm_internal.h"
 

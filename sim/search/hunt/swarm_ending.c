@@ -3,10 +3,10 @@
  * TigerBeetle's liveness mode: while all nodes are healthy, one of them can make up for another that is stuck.
  *
  * The core is drawn before the run. If the voters have changed by then, it may be no quorum, and nothing is judged. */
-#include "sim/account/design_facts.h"
+#include "sim/analysis/design_facts.h"
 #include "sim/check/progress/majority.h"
 #include "sim/format/json.h"
-#include "sim/run/verdict/claims.h"
+#include "sim/judge/claims.h"
 #include "sim/scenario/derive.h"
 #include "sim/search/hunt/swarm_internal.h"
 

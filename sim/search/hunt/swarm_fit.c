@@ -6,7 +6,7 @@
  * `check_params` are called, so hundreds of sets take no longer than a short part of the run. */
 #include "sim/base/memory.h"
 #include "sim/format/json.h"
-#include "sim/run/verdict/claimed.h"
+#include "sim/run/checks/claimed.h"
 #include "sim/search/hunt/swarm_internal.h"
 
 #include <stdlib.h>

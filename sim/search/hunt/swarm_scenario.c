@@ -1,7 +1,7 @@
 /* A hunted scenario keeps its systems, network and clients; drawn faults replace its own. */
 #include "sim/check/progress/progress.h"
 #include "sim/format/json.h"
-#include "sim/run/verdict/claims.h"
+#include "sim/judge/claims.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/product/like.h"
 #include "sim/scenario/real_server.h"

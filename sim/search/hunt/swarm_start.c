@@ -3,7 +3,7 @@
  *
  * The model's scenarios take turns. In one round they keep their own faults, and in the next they get drawn ones. */
 #include "sim/format/json.h"
-#include "sim/run/verdict/claimed.h"
+#include "sim/run/checks/claimed.h"
 #include "sim/scenario/derive.h"
 #include "sim/search/hunt/swarm_internal.h"
 #include "sim/search/hunt/swarm_values.h"

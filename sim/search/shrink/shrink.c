@@ -6,7 +6,7 @@
 #include "sim/check/progress/progress.h"
 #include "sim/format/json.h"
 #include "sim/host/stop.h"
-#include "sim/run/verdict/claimed.h"
+#include "sim/run/checks/claimed.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/figure.h"
 #include "sim/scenario/guess.h"

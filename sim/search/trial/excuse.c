@@ -1,7 +1,7 @@
 #include "sim/search/trial/excuse.h"
 
 #include "sim/base/memory.h"
-#include "sim/run/verdict/fresh_cluster.h"
+#include "sim/judge/fresh_cluster.h"
 #include "sim/search/trial/quiet_time.h"
 
 #include <assert.h>

@@ -1,8 +1,8 @@
 #include "sim/search/trial/fingerprint.h"
 
 #include "sim/machine/inspect/step_watcher.h"
+#include "sim/report/expectation.h"
 #include "sim/run/crash.h"
-#include "sim/run/words/expectation.h"
 
 #include <stdio.h>
 #include <string.h>

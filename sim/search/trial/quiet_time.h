@@ -6,7 +6,7 @@
 #ifndef SIM_SEARCH_TRIAL_QUIET_TIME_H
 #define SIM_SEARCH_TRIAL_QUIET_TIME_H
 
-#include "sim/run/verdict/claims.h"
+#include "sim/judge/claims.h"
 #include "sim/search/trial/trial.h"
 
 /* Whether more time may mend the violation. */

@@ -1,8 +1,8 @@
 #include "sim/search/why/turning_point.h"
 
-#include "sim/account/account.h"
 #include "sim/base/memory.h"
 #include "sim/base/wall_clock.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/host/cores.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"

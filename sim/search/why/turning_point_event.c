@@ -6,8 +6,8 @@
 #include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
+#include "sim/report/story/story.h"
 #include "sim/run/branch.h"
-#include "sim/run/words/story/story.h"
 #include "sim/search/trial/additions.h"
 
 #include <inttypes.h>

@@ -5,7 +5,7 @@
 #include "sim/base/memory.h"
 #include "sim/check/finding_kinds.h"
 #include "sim/check/progress/progress.h"
-#include "sim/run/words/expectation.h"
+#include "sim/report/expectation.h"
 
 #include <assert.h>
 #include <math.h>

@@ -3,12 +3,12 @@
  */
 #include "sim/study/baseline/baseline_internal.h"
 
-#include "sim/account/design_facts.h"
+#include "sim/analysis/design_facts.h"
+#include "sim/analysis/weak_reads.h"
 #include "sim/base/memory.h"
 #include "sim/check/checks.h"
-#include "sim/run/verdict/claimed.h"
-#include "sim/run/verdict/claims.h"
-#include "sim/run/verdict/lax.h"
+#include "sim/judge/claims.h"
+#include "sim/run/checks/claimed.h"
 
 #include <string.h>
 

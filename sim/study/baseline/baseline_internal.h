@@ -2,8 +2,8 @@
 #ifndef SIM_STUDY_BASELINE_BASELINE_INTERNAL_H
 #define SIM_STUDY_BASELINE_BASELINE_INTERNAL_H
 
-#include "sim/account/findings/finding.h"
 #include "sim/format/stored_json.h"
+#include "sim/judge/findings/finding.h"
 #include "sim/study/baseline/baseline.h"
 
 enum { BASELINE_FORMAT = 1 };

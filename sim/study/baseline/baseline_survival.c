@@ -2,7 +2,7 @@
  * fatal, but not their names. So a design may move to a place that is as safe. */
 #include "sim/study/baseline/baseline_internal.h"
 
-#include "sim/account/survival/survival.h"
+#include "sim/analysis/survival/survival.h"
 
 #include <math.h>
 

@@ -2,7 +2,7 @@
 #ifndef SIM_STUDY_CASES_CASE_RESULTS_H
 #define SIM_STUDY_CASES_CASE_RESULTS_H
 
-#include "sim/account/account.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/scenario/cases.h"
 
 #define RESULT_OF_REST UINT32_MAX /* the guarantees and findings that no expectation names */

@@ -1,6 +1,6 @@
 #include "sim/study/choice/bounds.h"
 
-#include "sim/run/pacelc.h"
+#include "sim/judge/pacelc.h"
 #include "sim/study/choice/home_candidates.h"
 
 #include <math.h>

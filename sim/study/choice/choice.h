@@ -4,9 +4,9 @@
 #ifndef SIM_STUDY_CHOICE_CHOICE_H
 #define SIM_STUDY_CHOICE_CHOICE_H
 
-#include "sim/account/assumed.h"
-#include "sim/account/feed_facts.h"
-#include "sim/account/service/limits.h"
+#include "sim/analysis/feed_facts.h"
+#include "sim/analysis/service/limits.h"
+#include "sim/report/assumed.h"
 #include "sim/scenario/designs.h"
 #include "sim/statistics/leeway.h"
 #include "sim/study/choice/figures.h"

@@ -1,6 +1,6 @@
 #include "sim/study/choice/feed_edit.h"
 
-#include "sim/account/feed_facts.h"
+#include "sim/analysis/feed_facts.h"
 #include "sim/scenario/designs.h"
 
 #include <assert.h>

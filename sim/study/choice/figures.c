@@ -1,7 +1,7 @@
 #include "sim/study/choice/figures.h"
 
-#include "sim/run/verdict/covered_loss.h"
-#include "sim/run/words/expectation.h"
+#include "sim/judge/covered_loss.h"
+#include "sim/report/expectation.h"
 
 #include <string.h>
 

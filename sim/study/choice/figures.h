@@ -3,8 +3,8 @@
 #ifndef SIM_STUDY_CHOICE_FIGURES_H
 #define SIM_STUDY_CHOICE_FIGURES_H
 
-#include "sim/account/account.h"
-#include "sim/run/pacelc.h"
+#include "sim/evaluate/evaluate.h"
+#include "sim/judge/pacelc.h"
 
 struct run_figures {
     struct pacelc_evidence evidence;

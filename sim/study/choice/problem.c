@@ -1,7 +1,7 @@
 /* What a search is about: the user's clients, goals and limits, and the regions that may get nodes. */
-#include "sim/account/survival/survival.h"
+#include "sim/analysis/survival/survival.h"
 #include "sim/base/memory.h"
-#include "sim/run/verdict/claimed.h"
+#include "sim/run/checks/claimed.h"
 #include "sim/scenario/cases.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/designs.h"

@@ -1,9 +1,9 @@
 #include "sim/study/choice/trials.h"
 
-#include "sim/account/region_limits.h"
+#include "sim/judge/lack.h"
+#include "sim/judge/region_limits.h"
 #include "sim/measure/metric.h"
 #include "sim/measure/time/interval.h"
-#include "sim/run/verdict/lack.h"
 #include "sim/scenario/places/regions.h"
 #include "sim/study/cases/case_results.h"
 #include "sim/study/choice/home_candidates.h"

@@ -1,6 +1,6 @@
 #include "sim/study/choice/words.h"
 
-#include "sim/run/words/pacelc_words.h"
+#include "sim/report/pacelc_words.h"
 #include "sim/study/choice/best.h"
 #include "sim/study/choice/enough_seeds.h"
 #include "sim/study/choice/fan_out_rows.h"

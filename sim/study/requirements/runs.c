@@ -1,7 +1,7 @@
 #include "sim/study/requirements/runs.h"
 
-#include "sim/account/luck.h"
 #include "sim/base/memory.h"
+#include "sim/evaluate/seed_sensitivity.h"
 
 #include <assert.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 #include "sim/study/requirements/table.h"
 
 #include "sim/base/memory.h"
-#include "sim/run/words/expectation.h"
+#include "sim/report/expectation.h"
 #include "sim/scenario/designs.h"
 
 #include <assert.h>

@@ -1,10 +1,10 @@
 /* The words of the table of requirements: headings, reasons, the headline and the assumptions. */
 #include "sim/study/requirements/table.h"
 
-#include "sim/account/simulated.h"
 #include "sim/base/memory.h"
-#include "sim/run/words/goals.h"
-#include "sim/run/words/metric_words.h"
+#include "sim/report/goals.h"
+#include "sim/report/metric_words.h"
+#include "sim/report/simulated.h"
 #include "sim/scenario/places/cables.h"
 #include "sim/scenario/places/region_names.h"
 #include "sim/scenario/places/regions.h"

@@ -1,7 +1,7 @@
 #include "sim/study/sweep/points.h"
 
-#include "sim/account/findings/finding.h"
 #include "sim/base/memory.h"
+#include "sim/judge/findings/finding.h"
 #include "sim/measure/metric.h"
 
 #include <math.h>

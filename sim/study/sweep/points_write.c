@@ -3,9 +3,9 @@
 #include "sim/format/json_write.h"
 #include "sim/study/sweep/points.h"
 
-#include "sim/account/findings/finding.h"
-#include "sim/run/pacelc.h"
-#include "sim/run/summary/summary.h"
+#include "sim/judge/findings/finding.h"
+#include "sim/judge/pacelc.h"
+#include "sim/report/summary/summary.h"
 #include "sim/study/sweep/requested_seeds.h"
 
 #include <cjson/cJSON.h>

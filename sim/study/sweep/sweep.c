@@ -1,11 +1,11 @@
 #include "sim/study/sweep/sweep.h"
 
-#include "sim/account/account.h"
 #include "sim/base/memory.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/host/cores.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
-#include "sim/run/verdict/unchanged.h"
+#include "sim/judge/unchanged.h"
 
 #include <assert.h>
 #include <math.h>

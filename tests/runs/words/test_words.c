@@ -1,8 +1,8 @@
 /* Numbers, checks and metrics in words for people. */
 #include "sim/base/extensions.h"
 #include "sim/check/checks.h"
-#include "sim/run/words/check_words.h"
-#include "sim/run/words/metric_words.h"
+#include "sim/report/check_words.h"
+#include "sim/report/metric_words.h"
 #include "tests/support/check_main.h"
 
 #include <stdlib.h>

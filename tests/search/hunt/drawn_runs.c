@@ -6,8 +6,8 @@
  *        drawn_runs MODEL N contents     their scenarios, operations and faults, for results/slips/pairs */
 #include "models/registry.h"
 #include "sim/base/hash.h"
-#include "sim/run/summary/summary.h"
-#include "sim/run/words/story/story.h"
+#include "sim/report/story/story.h"
+#include "sim/report/summary/summary.h"
 #include "sim/search/hunt/swarm.h"
 #include "sim/search/trial/trial.h"
 

@@ -1,6 +1,6 @@
 /* The goals of a hunt, in words, and its report on goals that it never reached. */
 #include "sim/format/json.h"
-#include "sim/run/words/expectation.h"
+#include "sim/report/expectation.h"
 #include "sim/search/hunt/goal.h"
 #include "sim/search/hunt/hunt.h"
 #include "tests/runs/toy.h"

@@ -5,7 +5,7 @@
 #include "models/raft/raft.h"
 #include "models/registry.h"
 #include "sim/machine/laws/laws.h"
-#include "sim/run/verdict/claimed.h"
+#include "sim/run/checks/claimed.h"
 #include "sim/search/hunt/swarm.h"
 
 #include <stdlib.h>

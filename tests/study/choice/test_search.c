@@ -7,7 +7,7 @@
 #include "models/registry.h"
 #include "sim/base/draw.h"
 #include "sim/base/memory.h"
-#include "sim/run/verdict/claimed.h"
+#include "sim/run/checks/claimed.h"
 #include "sim/scenario/places/places.h"
 
 #include <check.h>

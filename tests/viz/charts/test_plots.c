@@ -1,8 +1,8 @@
 /* The plots of CAP and PACELC show the cells of the table of service, and their limits are true. */
 #include "models/registry.h"
-#include "sim/account/account.h"
 #include "sim/base/extensions.h"
 #include "sim/base/memory.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/study/choice/words.h"
 #include "tests/support/amount.h"
 #include "tests/viz/made_facts.h"

@@ -6,8 +6,8 @@
  *                        SPACELIKE_TURN, only that tenth of their reports is written a second time */
 #define _GNU_SOURCE /* nftw */
 #include "models/registry.h"
-#include "sim/account/account.h"
 #include "sim/base/hash.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/trace/choose.h"
 #include "tests/viz/made_facts.h"
 #include "viz/report/html.h"

@@ -1,9 +1,9 @@
 /* The story of a run is true. Its sentences and arrows are compared with the probes and messages of the same run. */
 #include "models/registry.h"
-#include "sim/account/survival/survival.h"
+#include "sim/analysis/survival/survival.h"
 #include "sim/base/memory.h"
+#include "sim/report/story/deed_story.h"
 #include "sim/run/words/names.h"
-#include "sim/run/words/story/deed_story.h"
 #include "sim/scenario/edit/edit.h"
 #include "sim/search/hunt/swarm.h"
 #include "tests/support/amount.h"

@@ -2,7 +2,7 @@
 #include "models/registry.h"
 #include "sim/base/extensions.h"
 #include "sim/format/json.h"
-#include "sim/run/words/answer.h"
+#include "sim/report/answer.h"
 #include "tests/viz/made_facts.h"
 #include "viz/charts/charts.h"
 #include "viz/charts/timeline/ribbon.h"

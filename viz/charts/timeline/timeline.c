@@ -1,6 +1,6 @@
 /* The timeline: faults, leaders, and the effects on clients, over one time axis. */
+#include "sim/analysis/time_series.h"
 #include "sim/base/memory.h"
-#include "sim/run/words/course.h"
 #include "viz/charts/charts.h"
 #include "viz/charts/timeline/request_lanes.h"
 #include "viz/charts/timeline/timeline_internal.h"

@@ -1,9 +1,9 @@
 /* The capacity of each design without its faults, as a gallery. It is what `spacelike capacity --set faults=null`
  * finds. */
-#include "sim/account/load/load_dial.h"
-#include "sim/account/simulated.h"
+#include "sim/analysis/load/load_dial.h"
 #include "sim/base/memory.h"
 #include "sim/ext/capacity/study/ranges.h"
+#include "sim/report/simulated.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/designs.h"
 #include "viz/canvas/paragraph.h"

@@ -1,6 +1,6 @@
 #include "viz/ext/capacity/load_curves.h"
 
-#include "sim/account/load/load_dial.h"
+#include "sim/analysis/load/load_dial.h"
 #include "viz/charts/chart.h"
 
 #include <assert.h>

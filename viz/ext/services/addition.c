@@ -1,7 +1,7 @@
 /* What services add to the plain data of a run. Their facts are here: endpoints, backlog and consumers. */
+#include "sim/analysis/time_series.h"
 #include "sim/base/memory.h"
 #include "sim/ext/services/design/journal.h"
-#include "sim/run/words/course.h"
 #include "viz/ext/services/design_architecture.h"
 #include "viz/ext/services/design_glance.h"
 #include "viz/run/additions.h"

@@ -1,6 +1,6 @@
 /* The parts of a run's page that are about services. */
-#include "sim/ext/services/run/design_sheets.h"
-#include "sim/ext/services/run/lock_words.h"
+#include "sim/ext/services/report/design_sheets.h"
+#include "sim/ext/services/report/lock_words.h"
 #include "sim/trace/choose.h"
 #include "viz/charts/charts.h"
 #include "viz/charts/waterfall.h"

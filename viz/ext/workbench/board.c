@@ -1,8 +1,8 @@
 #include "viz/ext/workbench/board.h"
 
-#include "sim/account/findings/finding.h"
-#include "sim/account/service/table.h"
-#include "sim/run/words/goals.h"
+#include "sim/analysis/service/table.h"
+#include "sim/judge/findings/finding.h"
+#include "sim/report/goals.h"
 #include "viz/board/note.h"
 #include "viz/ext/workbench/boxes.h"
 #include "viz/ext/workbench/follow.h"

@@ -5,7 +5,7 @@
 #ifndef VIZ_BOARD_BOARD_H
 #define VIZ_BOARD_BOARD_H
 
-#include "sim/run/words/sentence.h"
+#include "sim/report/sentence.h"
 #include "viz/ext/workbench/change.h"
 
 struct board {

@@ -1,9 +1,9 @@
 #include "viz/ext/workbench/boxes.h"
 
+#include "sim/analysis/time_series.h"
 #include "sim/base/memory.h"
 #include "sim/ext/services/design/journal.h"
-#include "sim/run/words/course.h"
-#include "sim/run/words/fault_words.h"
+#include "sim/report/fault_words.h"
 #include "sim/run/words/names.h"
 
 #include <math.h>

@@ -1,11 +1,11 @@
 #include "viz/ext/workbench/change.h"
 
-#include "sim/account/service/periods.h"
+#include "sim/analysis/service/periods.h"
 #include "sim/base/memory.h"
-#include "sim/ext/workbench/run/metric_noise.h"
-#include "sim/run/words/check_words.h"
-#include "sim/run/words/goals.h"
-#include "sim/run/words/metric_words.h"
+#include "sim/ext/workbench/report/metric_noise.h"
+#include "sim/report/check_words.h"
+#include "sim/report/goals.h"
+#include "sim/report/metric_words.h"
 
 #include <math.h>
 #include <stdlib.h>

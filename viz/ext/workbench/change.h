@@ -1,11 +1,11 @@
 /* What a change did: a run against the one before it, of which only a few numbers are kept. A difference that chance
- * explains (sim/ext/workbench/run/metric_noise.h) is neither better nor worse. */
+ * explains (sim/ext/workbench/report/metric_noise.h) is neither better nor worse. */
 #ifndef VIZ_BOARD_CHANGE_H
 #define VIZ_BOARD_CHANGE_H
 
-#include "sim/account/service/cells.h"
+#include "sim/analysis/service/cells.h"
+#include "sim/analysis/time_series.h"
 #include "sim/format/json_write.h"
-#include "sim/run/words/course.h"
 #include "sim/run/words/phrase.h"
 
 struct outcome_row {

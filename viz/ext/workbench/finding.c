@@ -1,6 +1,6 @@
 #include "viz/ext/workbench/finding.h"
 
-#include "sim/account/service/table.h"
+#include "sim/analysis/service/table.h"
 #include "sim/base/memory.h"
 #include "sim/ext/workbench/scenario/edit.h"
 #include "sim/format/json.h"

@@ -2,7 +2,7 @@
 #ifndef VIZ_BOARD_FINDING_H
 #define VIZ_BOARD_FINDING_H
 
-#include "sim/run/words/sentence.h"
+#include "sim/report/sentence.h"
 #include "viz/ext/workbench/search.h"
 
 #include <cjson/cJSON.h>

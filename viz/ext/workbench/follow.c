@@ -1,9 +1,9 @@
 #include "viz/ext/workbench/follow.h"
 
 #include "sim/base/memory.h"
-#include "sim/ext/services/run/request_story.h"
-#include "sim/ext/services/run/request_words.h"
-#include "sim/run/words/fault_words.h"
+#include "sim/ext/services/report/request_story.h"
+#include "sim/ext/services/report/request_words.h"
+#include "sim/report/fault_words.h"
 #include "sim/trace/critical_paths.h"
 
 #include <stdlib.h>

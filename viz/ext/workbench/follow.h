@@ -4,7 +4,7 @@
 #define VIZ_BOARD_FOLLOW_H
 
 #include "sim/format/json_write.h"
-#include "sim/run/words/sentence.h"
+#include "sim/report/sentence.h"
 
 struct told_step {
     sim_time at;

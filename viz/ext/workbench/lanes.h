@@ -2,8 +2,8 @@
 #ifndef VIZ_BOARD_LANES_H
 #define VIZ_BOARD_LANES_H
 
+#include "sim/analysis/time_series.h"
 #include "sim/format/json_write.h"
-#include "sim/run/words/course.h"
 #include "viz/run/facts.h"
 
 /* Writes the members "bands", "slices", "axes" and "lanes" (board.h). `before` is the course of the run before, or

@@ -1,11 +1,11 @@
 /* "Find the limit" (search.h). */
 #include "viz/ext/workbench/finding.h"
 
-#include "sim/account/load/load_dial.h"
+#include "sim/analysis/load/load_dial.h"
 #include "sim/ext/capacity/study/capacity.h"
 #include "sim/ext/services/design/nesting.h"
 #include "sim/format/json.h"
-#include "sim/run/words/metric_words.h"
+#include "sim/report/metric_words.h"
 #include "sim/scenario/derive.h"
 
 #include <stdlib.h>

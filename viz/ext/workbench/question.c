@@ -1,7 +1,7 @@
 #include "viz/ext/workbench/question.h"
 
-#include "sim/run/words/goals.h"
-#include "sim/run/words/metric_words.h"
+#include "sim/report/goals.h"
+#include "sim/report/metric_words.h"
 #include "sim/scenario/figure.h"
 
 #include <ctype.h>

@@ -1,8 +1,8 @@
 #include "viz/ext/workbench/step_times.h"
 
 #include "sim/base/memory.h"
-#include "sim/ext/services/run/lock_waits.h"
-#include "sim/ext/services/run/request_work.h"
+#include "sim/ext/services/report/lock_waits.h"
+#include "sim/ext/services/report/request_work.h"
 #include "sim/run/words/phrase.h"
 
 #include <math.h>

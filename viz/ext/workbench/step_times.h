@@ -1,5 +1,6 @@
 /* How long each step of a design takes when it runs, and how often it does. A report's times
- * (sim/ext/services/run/handler_times.h) are per request instead, so there a slow step in a rare branch looks fast. */
+ * (sim/ext/services/report/handler_times.h) are per request instead, so there a slow step in a rare branch looks fast.
+ */
 #ifndef VIZ_BOARD_STEP_TIMES_H
 #define VIZ_BOARD_STEP_TIMES_H
 

@@ -2,8 +2,8 @@
 #ifndef VIZ_BOARD_STRIPS_H
 #define VIZ_BOARD_STRIPS_H
 
+#include "sim/analysis/time_series.h"
 #include "sim/format/json_write.h"
-#include "sim/run/words/course.h"
 #include "viz/run/facts.h"
 
 /* Writes an element of "lanes" (board.h) for each lane of the requests, and for each side of a partition. */

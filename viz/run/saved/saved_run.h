@@ -3,8 +3,8 @@
 #ifndef VIZ_RUN_SAVED_RUN_H
 #define VIZ_RUN_SAVED_RUN_H
 
-#include "sim/account/findings/finding.h"
 #include "sim/format/stored_json.h"
+#include "sim/judge/findings/finding.h"
 #include "sim/measure/feeds/pages.h"
 #include "viz/run/facts.h"
 

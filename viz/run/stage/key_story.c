@@ -2,8 +2,8 @@
 
 #include "sim/check/relevance.h"
 #include "sim/machine/family.h"
+#include "sim/report/story/deed_story.h"
 #include "sim/run/words/names.h"
-#include "sim/run/words/story/deed_story.h"
 #include "viz/run/violation/blame.h"
 
 #include <inttypes.h>

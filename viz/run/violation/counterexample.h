@@ -4,8 +4,8 @@
 #define VIZ_RUN_COUNTEREXAMPLE_H
 
 #include "sim/check/invariant/illegal_step.h"
+#include "sim/report/story/story.h"
 #include "sim/run/words/phrase.h"
-#include "sim/run/words/story/story.h"
 #include "viz/run/replay/tracer.h"
 
 enum { COUNTEREXAMPLE_STATES = 6 };

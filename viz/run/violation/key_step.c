@@ -1,7 +1,7 @@
 #include "viz/run/violation/key_step.h"
 
+#include "sim/report/story/deed_story.h"
 #include "sim/run/words/names.h"
-#include "sim/run/words/story/deed_story.h"
 
 #include <assert.h>
 #include <inttypes.h>

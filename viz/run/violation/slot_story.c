@@ -1,7 +1,7 @@
 #include "viz/run/violation/slot_story.h"
 
+#include "sim/report/story/deed_story.h"
 #include "sim/run/words/names.h"
-#include "sim/run/words/story/deed_story.h"
 #include "viz/run/violation/blame.h"
 
 #include <assert.h>

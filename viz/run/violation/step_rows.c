@@ -2,7 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/check/linear/witness.h"
-#include "sim/run/transcript/causes_words.h"
+#include "sim/report/story/steps_words.h"
 #include "sim/run/transcript/step_words.h"
 #include "sim/run/words/names.h"
 

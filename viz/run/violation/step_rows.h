@@ -3,7 +3,7 @@
 #ifndef VIZ_RUN_STEP_ROWS_H
 #define VIZ_RUN_STEP_ROWS_H
 
-#include "sim/run/transcript/causes.h"
+#include "sim/diagnose/steps.h"
 
 enum { STEP_ROW_NONE = UINT8_MAX, STEP_ROWS_LANES = CAUSES_MOST };
 

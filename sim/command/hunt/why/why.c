@@ -1,5 +1,4 @@
 /* spacelike why: finds the moment that decided a failure. */
-#include "sim/account/findings/curable.h"
 #include "sim/command/base/command.h"
 #include "sim/command/base/one_scenario.h"
 #include "sim/command/base/pages/page.h"
@@ -13,6 +12,7 @@
 #include "sim/command/report/report_guesses.h"
 #include "sim/format/json_write.h"
 #include "sim/host/stop.h"
+#include "sim/judge/findings/curable.h"
 #include "sim/search/why/turning_point.h"
 #include "viz/charts/turning.h"
 

@@ -1,6 +1,6 @@
 #include "sim/command/hunt/why/why_cures.h"
 
-#include "sim/account/feed_facts.h"
+#include "sim/analysis/feed_facts.h"
 #include "sim/base/memory.h"
 #include "sim/command/base/outputs.h"
 #include "sim/command/base/terminal/progress.h"
@@ -15,7 +15,7 @@
 #include "sim/command/report/report_sections.h"
 #include "sim/command/report/report_service.h"
 #include "sim/host/stop.h"
-#include "sim/run/summary/summary.h"
+#include "sim/report/summary/summary.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

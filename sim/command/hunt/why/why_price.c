@@ -1,13 +1,13 @@
 #include "sim/command/hunt/why/why_price.h"
 
-#include "sim/account/design_facts.h"
-#include "sim/account/findings/culprit.h"
-#include "sim/account/findings/curable.h"
-#include "sim/account/survival/survival.h"
+#include "sim/analysis/design_facts.h"
+#include "sim/analysis/survival/survival.h"
 #include "sim/base/memory.h"
 #include "sim/command/hunt/why/why_report.h"
 #include "sim/command/sweep/choice_runs.h"
+#include "sim/diagnose/limiting_setting.h"
 #include "sim/host/stop.h"
+#include "sim/judge/findings/curable.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/model_traits.h"
 

@@ -3,7 +3,7 @@
 #include "sim/command/base/stopped.h"
 #include "sim/command/report/report.h"
 #include "sim/host/stop.h"
-#include "sim/run/summary/summary.h"
+#include "sim/report/summary/summary.h"
 
 #include <inttypes.h>
 

@@ -1,14 +1,14 @@
 #include "sim/command/hunt/why/why_settings.h"
 
-#include "sim/account/account.h"
 #include "sim/base/memory.h"
 #include "sim/command/hunt/why/why_cure.h"
 #include "sim/command/hunt/why/why_report.h"
 #include "sim/command/report/report.h"
 #include "sim/command/report/report_guesses.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/host/stop.h"
-#include "sim/run/summary/summary.h"
-#include "sim/run/verdict/lack.h"
+#include "sim/judge/lack.h"
+#include "sim/report/summary/summary.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

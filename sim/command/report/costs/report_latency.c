@@ -1,6 +1,6 @@
 #include "sim/command/report/costs/report_latency.h"
 
-#include "sim/account/service/setting.h"
+#include "sim/analysis/service/setting.h"
 #include "sim/command/base/additions.h"
 #include "sim/command/base/terminal/table.h"
 #include "sim/load/judged.h"

@@ -3,9 +3,9 @@
  * messages. */
 #include "sim/ext/bench/command/bench.h"
 
-#include "sim/account/account.h"
 #include "sim/base/compare.h"
 #include "sim/base/memory.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/host/workers.h"
 
 #include <inttypes.h>

@@ -3,13 +3,13 @@
  * so that its memory can be measured. */
 #include "sim/ext/bench/command/bench.h"
 
-#include "sim/account/account.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/ext/exports/trace/trace_json.h"
 #include "sim/host/workers.h"
-#include "sim/run/summary/summary.h"
-#include "sim/run/words/story/story.h"
+#include "sim/report/story/story.h"
+#include "sim/report/summary/summary.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,9 +1,7 @@
 /* spacelike capacity: the highest load at which a scenario's expectations hold. */
 #include "sim/ext/capacity/study/capacity.h"
 
-#include "sim/account/account.h"
-#include "sim/account/load/load_dial.h"
-#include "sim/account/simulated.h"
+#include "sim/analysis/load/load_dial.h"
 #include "sim/base/memory.h"
 #include "sim/base/shell.h"
 #include "sim/base/units.h"
@@ -16,10 +14,12 @@
 #include "sim/command/base/varied_replicas.h"
 #include "sim/command/report/report_findings.h"
 #include "sim/command/report/report_guesses.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/ext/capacity/command/capacity_feeds.h"
 #include "sim/ext/capacity/command/capacity_picture.h"
 #include "sim/ext/services/design/nesting.h"
 #include "sim/host/stop.h"
+#include "sim/report/simulated.h"
 #include "sim/study/sweep/grid.h"
 
 #include <inttypes.h>

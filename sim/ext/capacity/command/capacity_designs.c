@@ -1,10 +1,10 @@
 #include "sim/ext/capacity/command/capacity_designs.h"
 
-#include "sim/account/load/load_dial.h"
-#include "sim/account/simulated.h"
+#include "sim/analysis/load/load_dial.h"
 #include "sim/command/base/terminal/progress.h"
 #include "sim/command/base/terminal/table.h"
 #include "sim/host/stop.h"
+#include "sim/report/simulated.h"
 #include "sim/scenario/derive.h"
 
 #include <math.h>

@@ -1,6 +1,6 @@
 #include "sim/ext/capacity/command/capacity_feeds.h"
 
-#include "sim/account/load/load_dial.h"
+#include "sim/analysis/load/load_dial.h"
 #include "sim/base/visible.h"
 #include "sim/ext/capacity/study/feed_knee.h"
 #include "sim/ext/capacity/study/feed_posts.h"

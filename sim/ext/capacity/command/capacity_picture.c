@@ -1,11 +1,11 @@
 #include "sim/ext/capacity/command/capacity_picture.h"
 
-#include "sim/account/simulated.h"
 #include "sim/base/memory.h"
 #include "sim/command/base/pages/page.h"
 #include "sim/command/base/picture_options.h"
 #include "sim/command/base/terminal/progress.h"
 #include "sim/host/workers.h"
+#include "sim/report/simulated.h"
 #include "sim/scenario/designs.h"
 #include "viz/ext/capacity/load_rows.h"
 

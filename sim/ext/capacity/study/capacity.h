@@ -11,8 +11,8 @@
 #ifndef SIM_STUDY_CAPACITY_CAPACITY_H
 #define SIM_STUDY_CAPACITY_CAPACITY_H
 
+#include "sim/analysis/utilisation.h"
 #include "sim/format/json_write.h"
-#include "sim/run/fullness.h"
 
 enum { CAPACITY_MOST_SEEDS = 1000 };
 

@@ -1,9 +1,9 @@
 #include "sim/ext/capacity/study/curve.h"
 
-#include "sim/account/account.h"
-#include "sim/account/feed_facts.h"
-#include "sim/account/load/load_dial.h"
+#include "sim/analysis/feed_facts.h"
+#include "sim/analysis/load/load_dial.h"
 #include "sim/base/memory.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/format/json.h"
 
 #include <math.h>

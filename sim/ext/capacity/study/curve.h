@@ -2,7 +2,7 @@
 #ifndef SIM_STUDY_CAPACITY_CURVE_H
 #define SIM_STUDY_CAPACITY_CURVE_H
 
-#include "sim/account/service/setting.h"
+#include "sim/analysis/service/setting.h"
 #include "sim/ext/capacity/study/ranges.h"
 
 enum { CURVE_MOST_POINTS = 12 };

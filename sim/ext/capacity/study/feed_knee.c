@@ -1,6 +1,6 @@
 #include "sim/ext/capacity/study/feed_knee.h"
 
-#include "sim/account/load/load_dial.h"
+#include "sim/analysis/load/load_dial.h"
 #include "sim/ext/capacity/study/feed_posts.h"
 #include "sim/host/stop.h"
 #include "sim/measure/systems/pending_items.h"

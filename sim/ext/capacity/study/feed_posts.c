@@ -1,7 +1,7 @@
 #include "sim/ext/capacity/study/feed_posts.h"
 
-#include "sim/account/feed_facts.h"
-#include "sim/account/load/load_dial.h"
+#include "sim/analysis/feed_facts.h"
+#include "sim/analysis/load/load_dial.h"
 #include "sim/base/maths.h"
 #include "sim/base/memory.h"
 #include "sim/format/json.h"

@@ -1,6 +1,6 @@
 #include "sim/ext/capacity/study/knee.h"
 
-#include "sim/account/load/load_dial.h"
+#include "sim/analysis/load/load_dial.h"
 #include "sim/base/memory.h"
 #include "sim/format/json.h"
 #include "sim/host/stop.h"

@@ -4,8 +4,8 @@
 #include "sim/check/checks.h"
 #include "sim/check/linear/linear.h"
 #include "sim/ext/explore/search/explore_internal.h"
-#include "sim/run/verdict/claimed.h"
-#include "sim/run/verdict/claims.h"
+#include "sim/judge/claims.h"
+#include "sim/run/checks/claimed.h"
 
 static bool is_expected(const struct scenario *scenario) {
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {

@@ -6,7 +6,7 @@
 #include "sim/base/dist.h"
 #include "sim/base/visible.h"
 #include "sim/ext/exports/faults/pod_groups.h"
-#include "sim/run/words/expectation.h"
+#include "sim/report/expectation.h"
 
 #include <ctype.h>
 #include <math.h>

@@ -2,7 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/ext/exports/faults/schedule.h"
-#include "sim/run/words/story/story.h"
+#include "sim/report/story/story.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -2,7 +2,7 @@
  * microseconds of simulated time. */
 #include "sim/base/units.h"
 #include "sim/ext/exports/trace/trace_json.h"
-#include "sim/ext/services/run/request_work.h"
+#include "sim/ext/services/report/request_work.h"
 #include "sim/format/json_write.h"
 
 #include <inttypes.h>

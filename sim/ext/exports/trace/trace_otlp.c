@@ -4,7 +4,7 @@
 #include "sim/base/memory.h"
 #include "sim/ext/exports/monitoring/epoch.h"
 #include "sim/ext/exports/trace/trace_json.h"
-#include "sim/ext/services/run/request_work.h"
+#include "sim/ext/services/report/request_work.h"
 #include "sim/trace/sampling.h"
 
 #include <inttypes.h>

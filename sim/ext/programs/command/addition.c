@@ -8,7 +8,7 @@
 #include "sim/ext/programs/process/commands/commands.h"
 #include "sim/ext/programs/process/replay/determinism.h"
 #include "sim/ext/programs/process/tracer/core.h"
-#include "sim/ext/programs/run/notes.h"
+#include "sim/ext/programs/report/notes.h"
 
 #include <string.h>
 

@@ -4,7 +4,7 @@
 #include "sim/ext/programs/process/commands/commands.h"
 #include "sim/ext/programs/process/replay/input_log.h"
 #include "sim/ext/programs/process/tracer/call_log.h"
-#include "sim/ext/programs/run/mentions.h"
+#include "sim/ext/programs/report/mentions.h"
 #include "sim/format/output.h"
 #include "sim/machine/application.h"
 #include "sim/run/program_log.h"

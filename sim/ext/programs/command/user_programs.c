@@ -6,7 +6,7 @@
 #include "sim/ext/programs/process/commands/commands.h"
 #include "sim/ext/programs/process/machine/layout.h"
 #include "sim/format/file.h"
-#include "sim/run/summary/summary.h"
+#include "sim/report/summary/summary.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

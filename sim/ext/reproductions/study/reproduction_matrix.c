@@ -1,6 +1,6 @@
 /* Figures as a matrix, with an example run in each cell. */
 #include "sim/ext/reproductions/study/reproduction.h"
-#include "sim/run/summary/summary.h"
+#include "sim/report/summary/summary.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -4,8 +4,8 @@
 #include "sim/command/base/terminal/table.h"
 #include "sim/command/report/report.h"
 #include "sim/ext/services/design/design.h"
-#include "sim/ext/services/run/design_sheets.h"
-#include "sim/ext/services/run/lock_words.h"
+#include "sim/ext/services/report/design_sheets.h"
+#include "sim/ext/services/report/lock_words.h"
 
 #include <stdlib.h>
 

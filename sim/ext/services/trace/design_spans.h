@@ -2,7 +2,7 @@
 #ifndef SIM_EXT_SERVICES_TRACE_DESIGN_SPANS_H
 #define SIM_EXT_SERVICES_TRACE_DESIGN_SPANS_H
 
-#include "sim/ext/services/run/request_work.h"
+#include "sim/ext/services/report/request_work.h"
 #include "sim/trace/spans.h"
 
 /* Adds the work to the spans of its critical path. Each of these moves into the step during which it happened. */

@@ -2,7 +2,7 @@
 
 #include "sim/command/report/report.h"
 #include "sim/ext/teaching/practice/guess.h"
-#include "sim/run/words/metric_words.h"
+#include "sim/report/metric_words.h"
 
 #include <stdio.h>
 #include <string.h>

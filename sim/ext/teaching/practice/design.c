@@ -2,7 +2,7 @@
 
 #include "sim/base/units.h"
 #include "sim/host/workers.h"
-#include "sim/run/words/expectation.h"
+#include "sim/report/expectation.h"
 
 #include <inttypes.h>
 #include <math.h>

@@ -2,11 +2,11 @@
 
 #include "sim/base/compare.h"
 #include "sim/base/units.h"
-#include "sim/ext/services/run/cause.h"
-#include "sim/run/words/causes/trouble.h"
-#include "sim/run/words/check_words.h"
-#include "sim/run/words/goals.h"
-#include "sim/run/words/story/story.h"
+#include "sim/ext/services/report/cause.h"
+#include "sim/report/causes/trouble.h"
+#include "sim/report/check_words.h"
+#include "sim/report/goals.h"
+#include "sim/report/story/story.h"
 #include "sim/trace/critical_paths.h"
 
 #include <math.h>

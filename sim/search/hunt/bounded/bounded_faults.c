@@ -1,7 +1,7 @@
 #include "sim/search/hunt/bounded/bounded_faults.h"
 
 #include "sim/format/json.h"
-#include "sim/run/bounds/claim_bound.h"
+#include "sim/run/checks/claim_bound.h"
 #include "sim/scenario/derive.h"
 
 #include <stdio.h>

@@ -4,7 +4,7 @@
 #include "sim/base/memory.h"
 #include "sim/format/json.h"
 #include "sim/host/workers.h"
-#include "sim/run/verdict/claims.h"
+#include "sim/judge/claims.h"
 #include "sim/scenario/results.h"
 #include "sim/search/hunt/swarm_internal.h"
 #include "sim/search/hunt/walk/walk.h"

@@ -1,0 +1,150 @@
+#include "sim/analysis/design_facts.h"
+
+#include "sim/analysis/service/setting.h"
+#include "sim/analysis/weak_reads.h"
+#include "sim/machine/family.h"
+#include "sim/run/checks/claimed.h"
+#include "sim/scenario/model_traits.h"
+
+#include <string.h>
+
+bool has_clients_outside(const struct scenario *scenario, uint32_t place) {
+    for (uint32_t region = 0; region < scenario->network.region_count; region++) {
+        if (region_clients(scenario, region) > 0 && !network_is_within(&scenario->network, region, place)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool system_copies_keys(const struct system_config *system) {
+    return system->is_replicated || system->model->has_leader || traits_integer(system, "copies") > 0;
+}
+
+uint32_t count_copies(const struct system_config *system) {
+    const struct traits traits = {.model = system->model, .params = system->params};
+    const struct model_trait *replicas = traits_next(&traits, TRAIT_REPLICAS, NULL);
+    if (replicas != NULL) {
+        return (uint32_t)traits_integer(system, replicas->parameter);
+    }
+    return traits_have(&traits, TRAIT_COPIES) ? system->nodes - (uint32_t)traits_integer(system, "arbiters") : 0;
+}
+
+uint32_t placed_leader(const struct system_config *system) {
+    const struct traits traits = {.model = system->model, .params = system->params};
+    if (traits_apply(&traits, "failover=never")) {
+        return 0;
+    }
+    const struct model_trait *trait = traits_next(&traits, TRAIT_LEADERS, NULL);
+    const struct parameter *leaders = trait != NULL ? traits_parameter(system->model, trait->parameter) : NULL;
+    const uint32_t *ranks = NULL;
+    if (leaders != NULL && leaders->type == PARAM_RANKS) {
+        memcpy((void *)&ranks, (const char *)system->params + leaders->offset, sizeof ranks);
+    }
+    for (uint32_t node = 0; ranks != NULL && node < system->nodes; node++) {
+        if (ranks[node] == 0) {
+            return node;
+        }
+    }
+    return UINT32_MAX;
+}
+
+uint32_t first_leader_of(const struct system_config *system) {
+    const struct traits traits = {.model = system->model, .params = system->params};
+    if (placed_leader(system) != UINT32_MAX) {
+        return placed_leader(system);
+    }
+    if (traits_have(&traits, TRAIT_MASTER)) {
+        return system->nodes > 1 ? 1 : 0; /* the head of a chain */
+    }
+    if (traits_have(&traits, TRAIT_LAST_LEADS)) {
+        const bool has_rule = system->model->quorum_rule != NULL;
+        return (has_rule ? (uint32_t)system->model->quorum_rule(system->params, system->nodes).voters : system->nodes) -
+               1;
+    }
+    return text_has_word("leader vr", family_of_model(system->model->name)) ? 0 : UINT32_MAX;
+}
+
+/* Flexible Paxos: the two quorums must overlap, so a small one for writes means a large one for elections. */
+uint32_t flexible_electing_quorum(const struct system_config *system) {
+    const uint32_t phase1 = (uint32_t)traits_integer(system, "phase1_quorum"),
+                   phase2 = (uint32_t)traits_integer(system, "phase2_quorum");
+    return phase1 > 0 || phase2 == 0 ? phase1 : system->nodes + 1 - phase2;
+}
+
+sim_time least_election_timeout(const struct system_config *system) {
+    const struct traits traits = {.model = system->model, .params = system->params};
+    const struct model_trait *trait = traits_next(&traits, TRAIT_ELECTION_TIMEOUT, NULL);
+    return trait != NULL ? traits_integer(system, trait->parameter) : 0;
+}
+
+double slow_disk_factor(const struct scenario *scenario, const struct system_config *system) {
+    double factor = 1;
+    for (const struct fault_config *it = scenario->faults; it < scenario->faults + scenario->fault_count; it++) {
+        if (it->kind == FAULT_SLOW_DISK && fault_slowdown(it, system) > factor) {
+            factor = fault_slowdown(it, system);
+        }
+    }
+    return factor;
+}
+
+bool needs_known_rates(const struct system_config *system) {
+    return traits_apply(&(struct traits){.model = system->model, .params = system->params}, "fanout=rates");
+}
+
+bool reads_under_lease(const struct system_config *system) {
+    return traits_have(&(struct traits){.model = system->model, .params = system->params}, TRAIT_READS_BY_LEASE);
+}
+
+bool orders_by_clocks(const struct system_config *system) {
+    return traits_apply(&(struct traits){.model = system->model, .params = system->params},
+                        "timestamps=client|coordinator");
+}
+
+static bool claims_fresh_reads(const struct scenario *scenario) {
+    return claimed_holds(scenario, "linearizable") || quorums_always_overlap(scenario);
+}
+
+bool freshness_needs_clocks(const struct scenario *scenario, const struct system_config *system) {
+    bool has_leases = reads_under_lease(system);
+    for (uint32_t i = 0; i < system->use_count && system->model->home != NULL; i++) {
+        has_leases |=
+            system->uses[i].system != UINT32_MAX && reads_under_lease(&scenario->systems[system->uses[i].system]);
+    }
+    return (has_leases || orders_by_clocks(system)) && claims_fresh_reads(scenario);
+}
+
+/* A store of quorums claims that sessions read their own writes only if every read meets every write. */
+bool quorums_always_overlap(const struct scenario *scenario) {
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        const struct system_config *system = &scenario->systems[scenario->workloads[i].target];
+        const struct traits traits = {.model = system->model, .params = system->params};
+        if (system->model->has_leader || !traits_have(&traits, TRAIT_REPLICAS) ||
+            system->model->allows_stale_reads == NULL || lax_is_system(scenario, system)) {
+            return false;
+        }
+    }
+    return claimed_holds(scenario, "read-your-writes");
+}
+
+struct phrase stale_reason_of(const struct scenario *scenario) {
+    const struct system_config *system = &scenario->systems[scenario->workloads[0].target];
+    const struct traits traits = {.model = system->model, .params = system->params};
+    if (lax_is_system(scenario, system)) {
+        const bool has_quorums = traits_parameter(system->model, "r") != NULL;
+        return phrase_of("%s; fewer keys or more jitter may show it",
+                         has_quorums ? "r + w ≤ n" : "a replica answers alone");
+    }
+    if (traits_apply(&traits, "fanout=push|hybrid|rates")) {
+        return phrase_of("a post is pushed after it is acknowledged");
+    }
+    if (claims_fresh_reads(scenario)) {
+        return phrase_of("the guarantee does not cover these clocks, disks or dependencies");
+    }
+    struct scenario calm = *scenario;
+    calm.fault_count = 0;
+    if (claims_fresh_reads(&calm)) {
+        return phrase_of("the guarantee does not cover the scenario's faults");
+    }
+    return phrase_of("these settings do not guarantee fresh reads (see spacelike explain %s)", system->model->name);
+}

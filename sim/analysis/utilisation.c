@@ -1,0 +1,430 @@
+#include "sim/analysis/utilisation.h"
+
+#include "sim/base/hash.h"
+#include "sim/base/memory.h"
+#include "sim/caller/node_calls.h"
+#include "sim/machine/inspect/usage.h"
+#include "sim/run/words/names.h"
+#include "sim/scenario/places/regions.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { LEAST_LOOKS = 50, MOST_NODE_LOOKS = 4000000 };
+
+/* A more basic resource is the cause if it is at most this much less full. */
+static const double nearly_as_full = 0.05;
+
+/* One resource of one node. */
+struct meter {
+    node_id node;
+    enum resource_kind kind;
+    const char *name; /* the dependency that a pool calls */
+    uint32_t number;
+    struct link_usage link; /* only its ends count */
+    double share;
+    uint32_t look; /* the last look that added to it */
+};
+
+struct fullness_watch {
+    const struct scenario *scenario;
+    const struct cluster *cluster;
+    struct meter *meters; /* ascending by compare_meters */
+    uint32_t count;
+    node_id node; /* the node that is being looked at */
+    uint32_t look, looks;
+    struct interval active;
+    uint32_t step;                          /* the next one: the start of `active`, each look, and its end */
+    sim_time period_began, *core_times;     /* by node, at that time */
+    double *sent_bytes;                     /* likewise */
+    struct node_work *rates;                /* by node */
+    sim_time *crowded_times, *jammed_times; /* by system */
+};
+
+/* ---- Meters ---- */
+
+static int compare_meters(const struct meter *a, const struct meter *b) {
+    if (a->node != b->node) {
+        return a->node < b->node ? -1 : 1;
+    }
+    if (a->kind != b->kind) {
+        return a->kind < b->kind ? -1 : 1;
+    }
+    if (a->link.from != b->link.from) {
+        return a->link.from < b->link.from ? -1 : 1;
+    }
+    if (a->link.to != b->link.to) {
+        return a->link.to < b->link.to ? -1 : 1;
+    }
+    if (a->link.shared != b->link.shared) {
+        return a->link.shared == NULL ? -1 : 1;
+    }
+    return a->number != b->number ? (a->number < b->number ? -1 : 1) : strcmp(a->name, b->name);
+}
+
+static struct meter *find_or_add_meter(struct fullness_watch *watch, struct meter wanted) {
+    uint32_t low = 0, high = watch->count;
+    while (low < high) {
+        uint32_t middle = low + (high - low) / 2;
+        if (compare_meters(&watch->meters[middle], &wanted) < 0) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    if (low == watch->count || compare_meters(&watch->meters[low], &wanted) != 0) {
+        watch->meters = memory_grow(watch->meters, watch->count, sizeof *watch->meters);
+        memmove(&watch->meters[low + 1], &watch->meters[low], (watch->count++ - low) * sizeof *watch->meters);
+        watch->meters[low] = wanted;
+    }
+    return &watch->meters[low];
+}
+
+static struct meter *meter_of(struct fullness_watch *watch, enum resource_kind kind, const char *name,
+                              uint32_t number) {
+    return find_or_add_meter(watch, (struct meter){.node = watch->node, .kind = kind, .name = name, .number = number});
+}
+
+/* A resource counts once in each look, although two groups of consumers may tell of the same partition. */
+static void note(struct fullness_watch *watch, enum resource_kind kind, const char *name, uint32_t number,
+                 double share) {
+    struct meter *meter = share > 0 ? meter_of(watch, kind, name, number) : NULL;
+    if (meter != NULL && meter->look != watch->look) {
+        meter->look = watch->look;
+        meter->share += share / watch->looks;
+    }
+}
+
+static void on_usage(void *context, const char *name, uint32_t number, double share) {
+    note(context, RESOURCE_OF_MODEL, name, number, share);
+}
+
+static const struct system_config *system_of(const struct fullness_watch *watch, node_id node) {
+    return cluster_system(watch->cluster, cluster_system_of(watch->cluster, node));
+}
+
+static void look(struct fullness_watch *watch) {
+    const struct cluster *cluster = watch->cluster;
+    watch->look++;
+    for (node_id node = 0; node < cluster_node_count(cluster); node++) {
+        const struct system_config *system = system_of(watch, node);
+        watch->node = node;
+        note(watch, RESOURCE_PORT, "outgoing bandwidth", 0, cluster_is_port_sending(cluster, node));
+        for (uint32_t i = 0; i < system->use_count; i++) {
+            const struct use_config *use = &system->uses[i];
+            if (use->policy != NULL && use->policy->pool > 0) {
+                note(watch, RESOURCE_POOL, use->name, 0,
+                     (double)node_calls_connections(cluster, node, i) / use->policy->pool);
+            }
+        }
+        cluster_tell_usage(cluster, node, on_usage, watch);
+    }
+}
+
+/* Ends a period. It counts for each system in which a node's cores were full, or its port. */
+static void end_period(struct fullness_watch *watch, uint32_t system_count) {
+    const sim_time now = world_now(cluster_world(watch->cluster)), length = now - watch->period_began;
+    for (uint32_t index = 0; index < system_count; index++) {
+        const struct system_config *system = cluster_system(watch->cluster, index);
+        const double port_bytes = system->port_bits_per_second / 8 * (double)length / SIM_SECOND;
+        bool is_crowded = false, is_jammed = false;
+        for (node_id node = system->first_node; node < system->first_node + system->nodes; node++) {
+            const sim_time before = watch->core_times[node];
+            watch->core_times[node] = cluster_core_time(watch->cluster, node);
+            is_crowded =
+                is_crowded || (double)(watch->core_times[node] - before) >= FULL_SHARE * system->cores * (double)length;
+            const double sent = cluster_work(watch->cluster, node).counts[WORK_BYTES_OUT];
+            is_jammed = is_jammed || (port_bytes > 0 && sent - watch->sent_bytes[node] >= FULL_SHARE * port_bytes);
+            watch->sent_bytes[node] = sent;
+        }
+        watch->jammed_times[index] += is_jammed && watch->look > 0 ? length : 0;
+        watch->crowded_times[index] += is_crowded && watch->look > 0 ? length : 0;
+    }
+    watch->period_began = now;
+}
+
+struct link_reading {
+    struct fullness_watch *watch;
+    double factor;
+};
+
+/* A link counts for its sender's system, unless the sender is a client. */
+static void on_link(void *context, const struct link_usage *usage) {
+    const struct link_reading *reading = context;
+    const node_id node = usage->from < cluster_node_count(reading->watch->cluster) ? usage->from : usage->to;
+    const struct meter wanted = {.node = node, .kind = RESOURCE_LINK, .name = "link", .link = *usage};
+    find_or_add_meter(reading->watch, wanted)->share += (double)usage->work * reading->factor;
+}
+
+/* Adds the busy times so far, each multiplied by `factor`. */
+static void read_counters(struct fullness_watch *watch, double factor) {
+    cluster_tell_links(watch->cluster, on_link, &(struct link_reading){watch, factor});
+    for (node_id node = 0; node < cluster_node_count(watch->cluster); node++) {
+        const struct disk_work disk = cluster_disk_work(watch->cluster, node);
+        double cores = (double)cluster_core_time(watch->cluster, node) / system_of(watch, node)->cores;
+        watch->node = node;
+        meter_of(watch, RESOURCE_CORES, "cores", 0)->share += cores * factor;
+        const struct node_work work = cluster_work(watch->cluster, node);
+        for (int kind = 0; kind < WORK_KINDS; kind++) {
+            watch->rates[node].counts[kind] += work.counts[kind] * factor * SIM_SECOND;
+        }
+        if (system_of(watch, node)->has_costs) {
+            meter_of(watch, RESOURCE_LOG, "log", 0)->share +=
+                (double)cluster_core_work(watch->cluster, node, CORE_WORK_LOG) * factor;
+        }
+        meter_of(watch, RESOURCE_DISK, "disk", 0)->share += (double)disk.transfers * factor;
+        meter_of(watch, RESOURCE_PORT, "incoming bandwidth", 0)->share +=
+            (double)cluster_port_receive_time(watch->cluster, node) * factor;
+        meter_of(watch, RESOURCE_SYNCS, "disk syncs", 0)->share += (double)disk.syncs * factor;
+    }
+}
+
+/* ---- Results ---- */
+
+const struct resource *fullness_find(const struct fullness *fullness, const struct resource *like) {
+    for (uint32_t i = 0; i < fullness->count; i++) {
+        const struct resource *resource = &fullness->resources[i];
+        if (resource->system == like->system && strcmp(resource->name, like->name) == 0) {
+            return resource;
+        }
+    }
+    return NULL;
+}
+
+static struct phrase end_name(const struct fullness_watch *watch, node_id end) {
+    if (end < cluster_node_count(watch->cluster)) {
+        return names_node(watch->scenario, end);
+    }
+    return phrase_of("%s", cluster_name(watch->cluster, end));
+}
+
+static void name_link(const struct fullness_watch *watch, const struct link_usage *link, struct resource *resource) {
+    const struct network_config *network = &watch->scenario->network;
+    if (link->shared != NULL) {
+        const uint32_t from = link->shared->from.index, to = link->shared->to.index;
+        snprintf(resource->where, sizeof resource->where, "%s to %s", network->regions[from], network->regions[to]);
+        snprintf(resource->where_name, sizeof resource->where_name, "%s to %s", region_place(network, from),
+                 region_place(network, to));
+        return;
+    }
+    snprintf(resource->where, sizeof resource->where, "%s to %s", cluster_name(watch->cluster, link->from),
+             cluster_name(watch->cluster, link->to));
+    snprintf(resource->where_name, sizeof resource->where_name, "%.60s to %.60s", end_name(watch, link->from).text,
+             end_name(watch, link->to).text);
+}
+
+static void keep_fullest(struct fullness *fullness, const struct fullness_watch *watch, const struct meter *meter) {
+    struct resource resource = {.kind = meter->kind,
+                                .system = cluster_system_of(watch->cluster, meter->node),
+                                .node = meter->node,
+                                .number = meter->number,
+                                .share = meter->share < 1 ? meter->share : 1};
+    snprintf(resource.name, sizeof resource.name, "%s%s", meter->kind == RESOURCE_POOL ? "pool for " : "", meter->name);
+    snprintf(resource.where, sizeof resource.where, "%s",
+             meter->number > 0 ? system_of(watch, meter->node)->name : cluster_name(watch->cluster, meter->node));
+    snprintf(resource.where_name, sizeof resource.where_name, "%.*s", RESOURCE_NAME_BYTES - 1,
+             meter->number > 0 ? resource.where : names_node(watch->scenario, meter->node).text);
+    if (meter->kind == RESOURCE_LINK) {
+        name_link(watch, &meter->link, &resource);
+    }
+    const struct resource *known = fullness_find(fullness, &resource);
+    if (known == NULL) {
+        fullness->resources = memory_grow(fullness->resources, fullness->count, sizeof *fullness->resources);
+        fullness->resources[fullness->count++] = resource;
+    } else if (resource.share > known->share) {
+        fullness->resources[known - fullness->resources] = resource;
+    }
+}
+
+static int fullest_first(const void *left, const void *right) {
+    const struct resource *a = left, *b = right;
+    if (a->share != b->share) {
+        return a->share > b->share ? -1 : 1;
+    }
+    return a->system != b->system ? (a->system < b->system ? -1 : 1) : strcmp(a->name, b->name);
+}
+
+/* A partition is busy while its messages wait for a consumer's threads, so it is less basic than they are. */
+static bool is_more_basic(const struct resource *resource, const struct resource *other) {
+    if (resource->kind != other->kind) {
+        return resource->kind < other->kind;
+    }
+    return resource->number == 0 && other->number > 0;
+}
+
+bool resource_may_wait_for(const struct resource *resource, const struct resource *other) {
+    bool is_held = resource->kind >= RESOURCE_POOL;
+    return is_held && is_more_basic(other, resource) && (other->kind < RESOURCE_POOL || resource->number > 0);
+}
+
+/* Syncs are the cause only if nothing else is half full. */
+static void put_cause_first(const struct fullness *fullness) {
+    struct resource *resources = fullness->resources;
+    uint32_t fullest = 0;
+    while (fullest < fullness->count && resources[fullest].kind == RESOURCE_SYNCS) {
+        fullest++;
+    }
+    fullest = fullest < fullness->count && resources[fullest].share >= 0.5 ? fullest : 0;
+    uint32_t cause = fullest;
+    for (uint32_t i = fullest; i < fullness->count; i++) {
+        bool is_near = resources[i].share >= resources[fullest].share * (1 - nearly_as_full);
+        cause = is_near && is_more_basic(&resources[i], &resources[cause]) ? i : cause;
+    }
+    const struct resource first = resources[cause];
+    memmove(&resources[1], &resources[0], cause * sizeof *resources);
+    resources[0] = first;
+}
+
+static struct fullness conclude(const struct fullness_watch *watch) {
+    struct fullness fullness = {0};
+    for (uint32_t i = 0; i < watch->count; i++) {
+        if (watch->meters[i].share > 1e-9) {
+            keep_fullest(&fullness, watch, &watch->meters[i]);
+        }
+    }
+    if (fullness.count > 0) {
+        qsort(fullness.resources, fullness.count, sizeof *fullness.resources, fullest_first);
+        put_cause_first(&fullness);
+    }
+    return fullness;
+}
+
+/* ---- The run ---- */
+
+/* From the first client's start to the last one's end, without the warm-up. */
+static struct interval active_time(const struct scenario *scenario) {
+    struct interval active = {scenario->duration, 0};
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        const struct workload_config *workload = &scenario->workloads[i];
+        active.from = workload->from < active.from ? workload->from : active.from;
+        active.until = workload->until > active.until ? workload->until : active.until;
+    }
+    active.from = active.from > scenario->warmup ? active.from : scenario->warmup;
+    active.until = active.until < scenario->duration ? active.until : scenario->duration;
+    return active.from < active.until ? active : (struct interval){scenario->warmup, scenario->duration};
+}
+
+struct fullness_watch *fullness_begin(const struct run *run, uint32_t most_looks) {
+    struct fullness_watch *watch = memory_new(1, sizeof *watch);
+    const uint32_t affordable = MOST_NODE_LOOKS / cluster_node_count(run->cluster);
+    watch->scenario = run->scenario;
+    watch->cluster = run->cluster;
+    watch->active = active_time(run->scenario);
+    watch->looks = affordable < most_looks ? affordable : most_looks;
+    if (watch->looks < LEAST_LOOKS) {
+        watch->looks = LEAST_LOOKS;
+    }
+    watch->core_times = memory_new(cluster_node_count(run->cluster), sizeof *watch->core_times);
+    watch->sent_bytes = memory_new(cluster_node_count(run->cluster), sizeof *watch->sent_bytes);
+    watch->rates = memory_new(cluster_node_count(run->cluster), sizeof *watch->rates);
+    cluster_count_work(run->cluster);
+    watch->crowded_times = memory_new(run->scenario->system_count, sizeof *watch->crowded_times);
+    watch->jammed_times = memory_new(run->scenario->system_count, sizeof *watch->jammed_times);
+    return watch;
+}
+
+/* Each look falls at an irregular moment of its interval, so that looks never keep step with periodic work. */
+sim_time fullness_next(const struct fullness_watch *watch) {
+    if (watch->step == 0) {
+        return watch->active.from;
+    }
+    if (watch->step > watch->looks) {
+        return watch->step == watch->looks + 1 ? watch->active.until : SIM_NEVER;
+    }
+    const double length = (double)(watch->active.until - watch->active.from);
+    const double within = (double)(hash_mix(watch->step) % 1024) / 1024;
+    return watch->active.from + (sim_time)(length * (watch->step - 1 + within) / watch->looks);
+}
+
+void fullness_step(struct fullness_watch *watch) {
+    const double length = (double)(watch->active.until - watch->active.from);
+    const uint32_t system_count = cluster_configuration(watch->cluster)->system_count;
+    if (watch->step == 0) {
+        end_period(watch, system_count);
+        read_counters(watch, -1 / length);
+    } else if (watch->step > watch->looks) {
+        read_counters(watch, 1 / length);
+    } else {
+        look(watch);
+        if (watch->step % (watch->looks / LEAST_LOOKS) == 0) {
+            end_period(watch, system_count);
+        }
+    }
+    watch->step++;
+}
+
+static void keep_most_crowded(struct fullness *fullness, uint32_t system, enum resource_kind kind, sim_time time) {
+    if (time > fullness->crowded_time) {
+        fullness->crowded_system = system;
+        fullness->crowded_kind = kind;
+        fullness->crowded_time = time;
+    }
+}
+
+struct fullness fullness_end(struct fullness_watch *watch) {
+    struct fullness fullness = {0};
+    if (fullness_next(watch) == SIM_NEVER) {
+        fullness = conclude(watch);
+        fullness.rates = watch->rates;
+        watch->rates = NULL;
+        for (uint32_t i = 0; i < cluster_configuration(watch->cluster)->system_count; i++) {
+            keep_most_crowded(&fullness, i, RESOURCE_CORES, watch->crowded_times[i]);
+            keep_most_crowded(&fullness, i, RESOURCE_PORT, watch->jammed_times[i]);
+        }
+    }
+    free(watch->core_times);
+    free(watch->sent_bytes);
+    free(watch->crowded_times);
+    free(watch->jammed_times);
+    free(watch->rates);
+    free(watch->meters);
+    free(watch);
+    return fullness;
+}
+
+struct fullness fullness_measure(struct run *run) {
+    struct fullness_watch *watch = fullness_begin(run, FULLNESS_MOST_LOOKS);
+    while (fullness_next(watch) != SIM_NEVER && !run->was_stopped) {
+        run_until(run, fullness_next(watch));
+        fullness_step(watch);
+    }
+    if (!run->was_stopped) {
+        run_until(run, run->scenario->duration);
+    }
+    return fullness_end(watch);
+}
+
+void fullness_free(struct fullness *fullness) {
+    free(fullness->resources);
+    free(fullness->rates);
+    *fullness = (struct fullness){0};
+}
+
+void resource_words(const struct resource *resource, struct text *out) {
+    text_add(out, "%s", resource->name);
+    if (resource->number > 0) {
+        text_add(out, " %u", resource->number);
+    }
+    const char *joint = strstr(resource->name, " for ") != NULL ? "at" : "of";
+    text_add(out, " %s %s", resource->kind == RESOURCE_LINK ? "from" : joint, resource->where_name);
+}
+
+void summary_add_fullness(const struct run *run, const struct fullness *fullness, struct json_writer *json) {
+    if (fullness->count == 0 || run->scenario->design == NULL) {
+        return;
+    }
+    json_begin_array_lines(json, "resources");
+    for (uint32_t i = 0; i < fullness->count; i++) {
+        const struct resource *resource = &fullness->resources[i];
+        struct text name = {0};
+        resource_words(resource, &name);
+        json_begin_object(json, NULL);
+        json_put_string(json, "name", name.bytes);
+        json_put_string(json, "system", run->scenario->systems[resource->system].name);
+        json_put_number(json, "share", resource->share);
+        json_end(json);
+        text_free(&name);
+    }
+    json_end(json);
+}

@@ -1,0 +1,97 @@
+/* What services add to the account: the backlogs of their tables and topics, and what they lose. */
+#include "sim/analysis/additions.h"
+#include "sim/ext/services/analysis/later_work.h"
+#include "sim/judge/findings/finding.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+/* Lists that no step takes from are data, and not work. */
+static bool is_taken_from(const struct service_design *design, uint32_t table) {
+    for (uint32_t i = 0; i < design->step_count; i++) {
+        if (design->steps[i].kind == STEP_TAKE && design->steps[i].table == table) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Topics are counted after the run, because only then is it known which of their messages were dropped. */
+static double table_level(const struct run *run, uint32_t index) {
+    const struct journal *journal = journal_of(run->cluster);
+    const struct design_table *table = &journal->design->tables[index];
+    uint32_t ranks = table->kind == TABLE_TOPIC ? 0 : table->consumer_count;
+    if (table->kind == TABLE_LISTS) {
+        ranks = is_taken_from(journal->design, index) ? 1 : 0;
+    }
+    double level = 0;
+    for (uint32_t rank = 0; rank < ranks; rank++) {
+        level = fmax(level, (double)journal_backlog(journal, index, rank));
+    }
+    return level;
+}
+
+static void each_published(const struct run *run, message_visitor *visit, void *context) {
+    const struct journal *journal = journal_of(run->cluster);
+    struct published published = published_trace(journal);
+    for (uint32_t i = 0; i < published.count; i++) {
+        const struct published_fate *fate = &published.fates[i];
+        const struct change_record *change = &journal->changes[fate->change - 1];
+        visit(context, journal->design->steps[change->step].table,
+              (struct interval){change->applied, fate->handled > 0 ? fate->at : SIM_NEVER},
+              later_work_is_gone(journal, fate));
+    }
+    free(published.fates);
+}
+
+/* Whether a read turns to another system if it finds nothing. */
+static bool has_fallback(const struct service_design *design, uint32_t read) {
+    const uint32_t system = design->tables[design->steps[read].table].system;
+    for (const struct design_step *it = design->steps; it < design->steps + design->step_count; it++) {
+        const bool asks_another =
+            it->kind == STEP_CALL || (it->kind == STEP_READ && design->tables[it->table].system != system);
+        for (uint32_t above = it->parent; asks_another && above != DESIGN_NONE; above = design->steps[above].parent) {
+            if (above == read) {
+                return design->steps[read].other.count > 0;
+            }
+        }
+    }
+    return false;
+}
+
+static bool is_cache(const struct run *run, uint32_t system) {
+    const struct service_design *design = run->scenario->design;
+    bool is_read = false;
+    for (uint32_t i = 0; design != NULL && i < design->step_count; i++) {
+        const struct design_step *step = &design->steps[i];
+        if (step->table == DESIGN_NONE || design->tables[step->table].system != system || step->kind == STEP_WRITE ||
+            step->kind == STEP_DELETE) {
+            continue;
+        }
+        if (step->kind != STEP_READ || !has_fallback(design, i)) {
+            return false;
+        }
+        is_read = true;
+    }
+    return is_read;
+}
+
+/* The messages of topics have a finding of their own. */
+static void add_lost_changes(const struct run *run, struct findings *findings) {
+    const struct service_design *design = run->scenario->design;
+    for (uint32_t i = 0; design != NULL && i < design->table_count; i++) {
+        const struct design_table *table = &design->tables[i];
+        struct run_finding finding = {.kind = FINDING_WORK_LOST, .subject = phrase_of("changes in %s", table->name)};
+        if (table->kind != TABLE_TOPIC && !is_cache(run, table->system) &&
+            measures_value(run->measures, phrase_of("%s/effect.lost", table->name).text,
+                           measures_find_window(run->measures, "all"), &finding.most) &&
+            finding.most > 0) {
+            findings_add(findings, &finding);
+        }
+    }
+}
+
+const struct account_addition account_of_services = {.table_level = table_level,
+                                                     .each_message = each_published,
+                                                     .is_cache = is_cache,
+                                                     .add_lost_changes = add_lost_changes};

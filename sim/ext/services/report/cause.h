@@ -1,0 +1,10 @@
+/* Why a request broke a check of services, in one sentence: "counter/1 had done the work, but crashed before it told
+ * kafka, which then delivered the message again." */
+#ifndef SIM_EXT_SERVICES_REPORT_CAUSE_H
+#define SIM_EXT_SERVICES_REPORT_CAUSE_H
+
+#include "sim/run/additions.h"
+
+struct cause cause_of_check(const struct run *run, const struct run_check *check);
+
+#endif

@@ -1,0 +1,174 @@
+#include "sim/judge/findings/curable.h"
+
+#include "sim/analysis/feed_facts.h"
+#include "sim/analysis/service/limits.h"
+#include "sim/analysis/service/setting.h"
+#include "sim/base/memory.h"
+#include "sim/load/workload_kind.h"
+#include "sim/run/checks/claimed.h"
+#include "sim/scenario/model_traits.h"
+#include "sim/scenario/product/like.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+static bool is_product(const struct scenario *scenario, const struct system_config *system) {
+    cJSON *root = cJSON_Parse(scenario->resolved);
+    const bool has_product = like_product(json_get(json_get(root, "systems"), system->name)) != NULL;
+    cJSON_Delete(root);
+    return has_product;
+}
+
+bool curable_scenario(const struct scenario *scenario) {
+    if (scenario->workload_count == 0 || scenario->design != NULL || scenario_has_programs(scenario)) {
+        return false;
+    }
+    const struct workload_config *workload = &scenario->workloads[0];
+    const struct system_config *target = &scenario->systems[workload->target];
+    const enum operation_family family = workload_kinds[workload->kind].family;
+    const bool is_store = family == FAMILY_REGISTERS && target->use_count == 0;
+    const bool is_broker = family == FAMILY_MESSAGES && target->use_count == 0;
+    return (is_store && (target->nodes > 1 || is_product(scenario, target))) || is_broker || system_is_feed(target) ||
+           traits_have(&(struct traits){.model = target->model, .params = target->params}, TRAIT_COPIES);
+}
+
+static bool is_violation_of(const struct run_finding *finding, const char *name) {
+    return finding->kind == FINDING_VIOLATED && text_is_same(finding->about, name);
+}
+
+static bool is_about_system(enum finding_kind kind) {
+    switch (kind) {
+    case FINDING_VIOLATED:
+    case FINDING_EXCUSED:
+    case FINDING_NEEDLESS_FAILOVER:
+    case FINDING_REPLICA_LAGS:
+    case FINDING_SINGLE_POINT:
+        return true;
+    default:
+        return finding_kinds[kind].is_of_service;
+    }
+}
+
+const struct run_finding *curable_find(const struct findings *findings, const char *name) {
+    /* Clients with such a deadline cannot wait for a slow leader, so fewer elections alone would not serve them. */
+    const struct run_finding *failures = findings_find(findings, FINDING_REQUESTS_FAIL);
+    const bool is_hurried = failures != NULL && text_is_same(failures->limit.parameter, "deadline");
+    for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
+        if (name == NULL && is_hurried && it->kind == FINDING_NEEDLESS_FAILOVER) {
+            continue;
+        }
+        if (name == NULL && it->level != FINDING_NOTE && (is_about_system(it->kind) || it->limit.setting[0] != '\0')) {
+            return it;
+        }
+        if (name != NULL && (text_is_same(finding_kinds[it->kind].name, name) || is_violation_of(it, name))) {
+            return it;
+        }
+    }
+    return NULL;
+}
+
+/* A claim does not know how long a run is. But a retention that outlasts the run deletes nothing. */
+static bool is_claimed(const struct scenario *scenario, const char *check) {
+    struct scenario lasting = *scenario;
+    struct system_config *systems = memory_new(scenario->system_count, sizeof *systems);
+    memcpy(systems, scenario->systems, scenario->system_count * sizeof *systems);
+    lasting.systems = systems;
+    struct system_config *target = &systems[scenario->workload_count > 0 ? scenario->workloads[0].target : 0];
+    char *params = NULL;
+    if (traits_integer(target, "retention") > scenario->duration) {
+        params = memcpy(memory_new(target->model->params_bytes, 1), target->params, target->model->params_bytes);
+        memset(params + traits_parameter(target->model, "retention")->offset, 0, sizeof(sim_time));
+        target->params = params;
+    }
+    const bool holds = claimed_holds(&lasting, check) && choice_meets_conditions(&lasting, check);
+    free(params);
+    free(systems);
+    return holds;
+}
+
+bool curable_is_guaranteed(const struct scenario *scenario, const struct check *check) {
+    const bool is_implied = check->evidence == CHECK_HISTORY && check->family == CHECK_REGISTERS;
+    return is_claimed(scenario, check->name) || (is_implied && is_claimed(scenario, "linearizable"));
+}
+
+bool curable_lacks_celebrity(const struct run_finding *finding) {
+    return finding->kind == FINDING_UNDECIDED && text_is_same(finding->subject.text, LARGEST_FAN_OUT);
+}
+
+bool curable_is_expected(const struct scenario *scenario, const struct check *check) {
+    for (uint32_t i = 0; i < scenario->expectation_count; i++) {
+        const struct expectation *it = &scenario->expectations[i];
+        if (it->kind == EXPECT_CHECK && !it->is_violated && text_is_same(it->subject, check->name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool curable_refutes(const struct run_finding *finding, const struct check *check) {
+    if (check->is_timely) {
+        return false;
+    }
+    if (finding->kind == FINDING_WRITES_LOST || finding->kind == FINDING_WRITES_AT_RISK ||
+        is_violation_of(finding, "write.lost")) {
+        return text_is_same(check->name, "no-lost-writes");
+    }
+    if (finding->kind == FINDING_WORK_LOST && text_is_same(finding->subject.text, "messages")) {
+        return text_is_same(check->name, "at-least-once");
+    }
+    if (finding->kind == FINDING_STALE_READS || finding->kind == FINDING_CONFLICTING_WRITES ||
+        (is_violation_of(finding, "read.stale.share") && finding->demands_zero)) {
+        return text_is_same(check->name, "linearizable");
+    }
+    return is_violation_of(finding, check->name);
+}
+
+bool curable_is_unsafe(const struct run_finding *finding) {
+    for (const struct check *check = checks; check->name != NULL; check++) {
+        if (curable_refutes(finding, check)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_planted_bug(const struct scenario *scenario) {
+    for (const struct system_config *it = scenario->systems; it < scenario->systems + scenario->system_count; it++) {
+        if (traits_parameter(it->model, "bug") != NULL &&
+            !traits_apply(&(struct traits){.model = it->model, .params = it->params}, "bug=none")) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const struct check *curable_broken_rule(const struct scenario *scenario, const struct findings *findings) {
+    for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
+        for (const struct check *check = checks; check->name != NULL; check++) {
+            if (!is_violation_of(it, check->name)) {
+                continue;
+            }
+            /* Overload excuses a claim of progress, but not an expectation. So only the claim shows a bug. */
+            const bool may_be_overload = check->is_timely && curable_is_expected(scenario, check);
+            if (has_planted_bug(scenario) || (!may_be_overload && curable_is_guaranteed(scenario, check))) {
+                return check;
+            }
+        }
+    }
+    return NULL;
+}
+
+bool curable_is_beyond_any_design(const struct scenario *scenario, const struct run_finding *finding) {
+    const struct fault_periods periods = periods_find(scenario);
+    const bool is_of_side = finding->kind == FINDING_REGION_DOWN || finding->kind == FINDING_WRITES_DOWN ||
+                            finding->kind == FINDING_READS_DOWN;
+    return is_of_side && finding->period <= periods.count &&
+           limits_divides_clients(scenario, &periods, finding->period - 1) &&
+           curable_is_guaranteed(scenario, check_find("linearizable"));
+}
+
+bool curable_by_settings(const struct scenario *scenario, const struct findings *findings) {
+    const struct run_finding *worst = curable_find(findings, NULL);
+    return worst != NULL && curable_scenario(scenario) && curable_broken_rule(scenario, findings) == NULL &&
+           !curable_is_beyond_any_design(scenario, worst);
+}

@@ -1,0 +1,112 @@
+/* Slow syncs: whether they cause elections, which a run with syncs that take no time shows, and whether they are
+ * slower than a product's makers advise. */
+#include "sim/judge/findings/detectors.h"
+
+#include "sim/analysis/design_facts.h"
+#include "sim/base/compare.h"
+#include "sim/base/draw.h"
+#include "sim/base/memory.h"
+#include "sim/judge/retrial.h"
+#include "sim/scenario/product/like.h"
+#include "sim/scenario/product/product_name.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+/* A time that few samples exceed, ns. It only decides whether further runs are worth their cost, so it is generous. */
+static double estimate_longest(const struct dist *dist) {
+    const double light_tail = 10, heavy_tail = 100;
+    double longest = 0;
+    switch (dist->kind) {
+    case DIST_CONSTANT:
+    case DIST_UNIFORM:
+        return fmax(dist->a, dist->b);
+    case DIST_EMPIRICAL:
+    case DIST_MIXTURE:
+        for (uint32_t i = 0; i < dist->count; i++) {
+            longest = fmax(longest, dist->kind == DIST_MIXTURE ? estimate_longest(&dist->parts[i]) : dist->values[i]);
+        }
+        return longest;
+    case DIST_SHIFTED:
+        return dist->a + estimate_longest(&dist->parts[0]);
+    case DIST_NORMAL:
+    case DIST_EXPONENTIAL:
+        return light_tail * dist_mean(dist);
+    default:
+        return heavy_tail * dist_mean(dist);
+    }
+}
+
+static double measure_elections(const struct run_symptom *symptom, const struct run *run) {
+    return retrial_leader_changes(run, *(const uint32_t *)symptom->context);
+}
+
+struct phrase slow_sync_words(const struct run *run, uint32_t system) {
+    const double syncs_in_a_row = 3; /* a write can wait for others */
+    const struct scenario *scenario = run->scenario;
+    const struct system_config *config = &scenario->systems[system];
+    const sim_time timeout = least_election_timeout(config);
+    const double longest_wait =
+        syncs_in_a_row * slow_disk_factor(scenario, config) * estimate_longest(&config->disk_sync);
+    if (timeout == 0 || longest_wait < (double)timeout || run->was_stopped) {
+        return (struct phrase){""};
+    }
+    struct system_config *systems = memory_new(scenario->system_count, sizeof *systems);
+    memcpy(systems, scenario->systems, scenario->system_count * sizeof *systems);
+    systems[system].disk_sync = dist_constant(0);
+    struct scenario fast = *scenario;
+    fast.systems = systems;
+    const struct run_symptom symptom = {
+        .measure = measure_elections, .context = &system, .amount = retrial_leader_changes(run, system)};
+    double remaining = 0;
+    const enum blame blame = retrial_blame(run, &fast, &symptom, &remaining);
+    free(systems);
+    if (blame != BLAME_GUILTY) {
+        return (struct phrase){""};
+    }
+    return phrase_of("the disks of %s cause elections, because waits for syncs outlast the election timeout of %s: "
+                     "the run has %.0f, and with fast disks %s",
+                     config->name, phrase_time(timeout).text, symptom.amount,
+                     remaining > 0 ? phrase_count(remaining).text : "none");
+}
+
+/* ---- The advice of a product ---- */
+
+static int compare_times(const void *one, const void *other) {
+    return compare_signed(*(const sim_time *)one, *(const sim_time *)other);
+}
+
+/* A measured distribution has its own values. Others are sampled, alike for every seed. */
+static sim_time find_p99(const struct dist *dist) {
+    enum { SAMPLES = 2000 };
+    const uint32_t count = dist->kind == DIST_EMPIRICAL ? dist->count : dist_is_constant(dist) ? 1 : SAMPLES;
+    sim_time *times = memory_new(count, sizeof *times);
+    for (uint32_t i = 0; i < count; i++) {
+        struct draw draw = draw_at(0, i);
+        times[i] = dist->kind == DIST_EMPIRICAL ? (sim_time)dist->values[i] : dist_draw(dist, &draw);
+    }
+    qsort(times, count, sizeof *times, compare_times);
+    const sim_time p99 = times[(uint64_t)(count - 1) * 99 / 100];
+    free(times);
+    return p99;
+}
+
+struct phrase sync_advice_words(const struct scenario *scenario, uint32_t system) {
+    const struct system_config *config = &scenario->systems[system];
+    struct phrase words = {""};
+    if (strstr(scenario->designs.written, "\"like\"") == NULL) {
+        return words;
+    }
+    cJSON *written = cJSON_Parse(scenario->designs.written);
+    const cJSON *item = json_get(json_get(written, "systems"), config->name);
+    const struct product *product = like_product(item);
+    const sim_time p99 = product != NULL && product->advised_sync > 0 ? find_p99(&config->disk_sync) : 0;
+    if (p99 > 0 && p99 > product->advised_sync) {
+        char name[PRODUCT_NAME_BYTES];
+        words =
+            phrase_of("the syncs of %s have a p99 of %s; %s advises less than %s", config->name, phrase_time(p99).text,
+                      product_name(json_get(item, "like")->valuestring, name), phrase_time(product->advised_sync).text);
+    }
+    cJSON_Delete(written);
+    return words;
+}

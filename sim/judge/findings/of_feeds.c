@@ -1,0 +1,136 @@
+/* Findings about a feed: posts that it pushes twice, and what the model leaves out. */
+#include "sim/judge/findings/detectors.h"
+
+#include "sim/analysis/feed_facts.h"
+#include "sim/judge/findings/curable.h"
+#include "sim/load/judged.h"
+#include "sim/measure/systems/pending_items.h"
+#include "sim/scenario/model_traits.h"
+
+#include <assert.h>
+#include <math.h>
+#include <stdlib.h>
+
+/* A page reads further back than its length only to replace posts that it must leave out, or that came out of order. */
+static bool can_reach_cap(const struct workload_config *workload, int64_t cap) {
+    return workload->mix[OP_RETRACT] > 0 || workload->mix[OP_UNFOLLOW] > 0 || cap < 2 * (int64_t)workload->feed.page;
+}
+
+static void add_idle_cap(struct findings *findings, const struct scenario *scenario, uint32_t system) {
+    const struct system_config *feed = &scenario->systems[system];
+    const int64_t cap = traits_integer(feed, "cap");
+    if (cap == strtoll(traits_parameter(feed->model, "cap")->preset, NULL, 10)) {
+        return;
+    }
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        if (can_reach_cap(&scenario->workloads[i], cap)) {
+            return;
+        }
+    }
+    const struct phrase words =
+        phrase_of("%s: no page reaches \"cap\", because readers load only the newest posts; scrolling is not modelled",
+                  feed->name);
+    findings_add_detail(findings, FINDING_ADVICE, words.text, words);
+}
+
+static void add_visibility(struct findings *findings, const struct scenario *scenario,
+                           const struct system_config *feed) {
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        const struct system_config *queue = &scenario->systems[i];
+        if (system_uses(feed, i) && traits_parameter(queue->model, "visibility") != NULL) {
+            const struct phrase words = phrase_of("%s: a post is pushed again if its push outlasts the queue's "
+                                                  "\"visibility\"; set \"extend_every\" to less than that",
+                                                  feed->name);
+            findings_add_detail(findings, FINDING_ADVICE, words.text, words);
+        }
+    }
+}
+
+/* After a fault, a post is rightly pushed again. Before one, that inflates the cost of fan-out. */
+static void add_doubled_pushes(struct findings *findings, const struct run *run, uint32_t system) {
+    const sim_time until =
+        cluster_occurrence_count(run->cluster) > 0 ? cluster_occurrence(run->cluster, 0)->start : SIM_NEVER;
+    const uint32_t count = pending_items_count_doubled(measures_pending_items(run->measures), system, until);
+    if (count > 0) {
+        findings_add(findings, &(struct run_finding){.kind = FINDING_WORK_DOUBLED,
+                                                     .subject = phrase_of("pushes of posts"),
+                                                     .most = count});
+        add_visibility(findings, run->scenario, &run->scenario->systems[system]);
+    }
+}
+
+static bool limits_metric(const struct scenario *scenario) {
+    for (uint32_t i = 0; i < scenario->expectation_count; i++) {
+        if (scenario->expectations[i].kind == EXPECT_METRIC && !scenario->expectations[i].is_effect) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Their posts cost most, so a limit that holds without one shows little. A comparison judges that over all its seeds.
+ * Celebrities are the first users. Even a sampled history has all posts. */
+static void add_idle_celebrities(struct findings *findings, const struct run *run) {
+    const struct history *history = load_judged(run->load);
+    const uint32_t celebrities = run->scenario->graph.celebrity_count;
+    for (uint32_t i = 0; i < history->count; i++) {
+        const struct operation *it = &history->operations[i];
+        if (it->kind == OP_POST && it->key <= celebrities && it->invoked >= run->scenario->warmup) {
+            return;
+        }
+    }
+    const bool is_alone = !run->options.is_compared;
+    if (celebrities > 0 && is_alone && measures_has_kind(run->measures, OP_POST) && limits_metric(run->scenario)) {
+        findings_add_detail(findings, FINDING_UNDECIDED, LARGEST_FAN_OUT,
+                            phrase_of("no celebrity has posted. Run for longer, or let popular users post more, with "
+                                      "\"posters\": {\"zipf\": {\"exponent\": 1}} in the workload"));
+    }
+}
+
+/* The followers of the most popular celebrity whose posts are pushed; 0: there is none. */
+static double most_pushed(const struct scenario *scenario, const struct system_config *feed) {
+    const bool pushes_all = traits_apply(&(struct traits){.model = feed->model, .params = feed->params}, "fanout=push");
+    double most = 0;
+    for (uint32_t i = 0; i < scenario->graph.celebrity_count; i++) {
+        if (pushes_all || scenario->graph.celebrities[i] < feed_threshold(feed)) {
+            most = fmax(most, scenario->graph.celebrities[i]);
+        }
+    }
+    return most;
+}
+
+static void add_far_workers(struct findings *findings, const struct run *run, const struct system_config *feed) {
+    assert(text_is_same(feed->uses[0].name, "timelines"));
+    const uint32_t store = feed->uses[0].system;
+    if (store == UINT32_MAX || feed->regions == NULL) {
+        return;
+    }
+    const node_id leader = cluster_leader(run->cluster, store);
+    const node_id writer = leader != NODE_NONE ? leader : run->scenario->systems[store].first_node;
+    double nearest_s = INFINITY, farthest_s = 0;
+    for (node_id node = feed->first_node; node < feed->first_node + feed->nodes; node++) {
+        const double trip_s = 2 * cluster_mean_latency(run->cluster, node, writer) / SIM_SECOND;
+        nearest_s = fmin(nearest_s, trip_s);
+        farthest_s = fmax(farthest_s, trip_s);
+    }
+    const double at_once = (double)(traits_integer(feed, "batch") * traits_integer(feed, "window"));
+    const double rounds = ceil(most_pushed(run->scenario, feed) / at_once);
+    if (rounds > 1 && rounds * (farthest_s - nearest_s) >= PAUSE_S) {
+        findings_add_detail(findings, FINDING_FAR_WORKERS, feed->name,
+                            phrase_of("a distant worker needs %.0f round trips of %s to the store to push the post "
+                                      "with the most followers; a larger \"window\" keeps more batches in flight",
+                                      rounds, phrase_seconds(farthest_s).text));
+    }
+}
+
+void detect_feeds(const struct inquiry *inquiry, struct findings *findings) {
+    const struct scenario *scenario = inquiry->run->scenario;
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        if (system_is_feed(&scenario->systems[i])) {
+            add_idle_cap(findings, scenario, i);
+            add_idle_celebrities(findings, inquiry->run);
+            add_doubled_pushes(findings, inquiry->run, i);
+            add_far_workers(findings, inquiry->run, &scenario->systems[i]);
+        }
+    }
+}

@@ -1,0 +1,294 @@
+/* Findings about the scenario itself: settings that are easy to overlook, and faults that prove nothing. */
+#include "sim/judge/findings/detectors.h"
+
+#include "sim/analysis/service/periods.h"
+#include "sim/analysis/time_series.h"
+#include "sim/base/memory.h"
+#include "sim/caller/route.h"
+#include "sim/machine/disk/copy.h"
+#include "sim/report/fault_words.h"
+#include "sim/scenario/places/regions.h"
+
+#include <stdlib.h>
+
+/* ---- Clients ---- */
+
+static void add_start(struct findings *findings, const struct inquiry *inquiry) {
+    if (cells_total(&inquiry->cells->periods[NORMAL_PERIOD]).failed > 0 && inquiry->cells->without_faults.share == 0) {
+        const sim_time started = course_started(inquiry->run);
+        findings_add_detail(findings, FINDING_START_UP, "",
+                            phrase_of("requests fail while the system starts: it has no leader for the first %s. To "
+                                      "leave that time out: \"warmup\": \"%llds\"",
+                                      phrase_time(started).text, (long long)started / SIM_SECOND + 1));
+    }
+}
+
+/* ---- Faults ---- */
+
+/* Of several occurrences, the one that comes last in this list counts. */
+enum fault_fate { FATE_NOT_BEGUN, FATE_IDLE, FATE_AFTER_LOAD, FATE_LATE, FATE_AVOIDED, FATE_TOUCHED, FATE_UNFINISHED };
+
+/* Why a fault never began. */
+static struct phrase trigger_words(const struct fault_config *fault) {
+    if (fault->after_text != NULL) {
+        return phrase_of("no target completed \"%s\" while it waited", fault->after_text);
+    }
+    if (fault->on.message != NULL) {
+        return phrase_of("no message \"%s\" arrived in time", fault->on.message);
+    }
+    if (fault->on.is_call) {
+        return phrase_of("%s number %u did not come in time", fault_call_names[fault->on.call], fault->on.number);
+    }
+    return phrase_of("the run ended before it began");
+}
+
+/* Whether a target still gets its data at the end of the run. */
+static bool is_copied_to(const struct run *run, const struct fault_occurrence *occurrence) {
+    uint32_t count = 0;
+    const struct copy_record *copies = cluster_copies(run->cluster, &count);
+    for (uint32_t i = 0; i < count; i++) {
+        for (uint32_t k = 0; k < occurrence->target_count; k++) {
+            if (copies[i].to == occurrence->targets[k] && copies[i].ended == SIM_NEVER) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static bool names_only_places(const struct fault_config *fault) {
+    const struct selector_group *group = fault->group_count > 0 ? &fault->groups[0] : &fault->targets;
+    for (uint32_t i = 0; i < group->count; i++) {
+        if (group->members[i].kind != SELECT_REGION) {
+            return false;
+        }
+    }
+    return group->count > 0;
+}
+
+/* To have no node in a place that fails is a merit of one design among others. */
+static bool misses_design(const struct run *run, const struct fault_occurrence *occurrence) {
+    const struct scenario *scenario = run->scenario;
+    const bool has_rivals = run->options.is_compared || scenario->designs.count > 0 || scenario->goals_from != NULL;
+    return has_rivals && occurrence->target_count == 0 && names_only_places(&scenario->faults[occurrence->fault]);
+}
+
+/* A scenario may choose its leader in this way, and the seed may have chosen the same one. */
+static bool hands_over_to_leader(const struct run *run, const struct fault_occurrence *occurrence) {
+    const bool hands_over = run->scenario->faults[occurrence->fault].kind == FAULT_TRANSFER_LEADER;
+    for (uint32_t i = 0; hands_over && i < occurrence->target_count; i++) {
+        const node_id node = occurrence->targets[i];
+        if (leader_at(run, cluster_system_of(run->cluster, node), occurrence->start) == node) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Nodes that need no messages from each other have still been tested by a partition. */
+static bool cuts_nodes_apart(const struct run *run, const struct fault_occurrence *occurrence) {
+    for (node_id node = 0; occurrence->cuts != NULL && node < run->scenario->node_count; node++) {
+        if (occurrence->cuts[node] != 0) {
+            return run->scenario->workload_count == 0 || load_has_met(run->load, occurrence->start);
+        }
+    }
+    return false;
+}
+
+/* A fault after the load still tests the data, and a scenario may ask for just that. */
+static bool asks_only_about_data(const struct scenario *scenario) {
+    for (uint32_t i = 0; i < scenario->expectation_count; i++) {
+        const struct expectation *it = &scenario->expectations[i];
+        const bool is_of_service =
+            it->kind == EXPECT_METRIC &&
+            metric_has_word(it->subject, "availability nines outage latency throughput mttr mtbf");
+        if (is_of_service) {
+            return false;
+        }
+    }
+    return scenario->expectation_count > 0;
+}
+
+/* A system that writes, but waits for no sync, has withstood a slow disk. */
+static bool is_hidden_by_cache(const struct run *run, const struct fault_occurrence *occurrence) {
+    const enum fault_kind kind = run->scenario->faults[occurrence->fault].kind;
+    if ((kind != FAULT_STALL_DISK && kind != FAULT_SLOW_DISK) || occurrence->target_count == 0) {
+        return false;
+    }
+    const uint32_t system = cluster_system_of(run->cluster, occurrence->targets[0]);
+    return run->scenario->systems[system].disk_delay > 0 &&
+           cluster_traffic_of_systems(run->cluster)[system].disk_writes > 0;
+}
+
+static enum fault_fate fate_of(const struct run *run, const struct fault_occurrence *occurrence) {
+    const struct scenario *scenario = run->scenario;
+    const struct fault_config *fault = &scenario->faults[occurrence->fault];
+    const bool has_begun =
+        fault->kind == FAULT_REPLACE || (fault->kind == FAULT_MEMBER_ADD && is_copied_to(run, occurrence));
+    if (has_begun && occurrence->nodes < occurrence->target_count) {
+        return FATE_UNFINISHED;
+    }
+    if (fault_touched_total(fault, occurrence) == 0 && misses_design(run, occurrence)) {
+        return FATE_AVOIDED;
+    }
+    if (fault_touched_total(fault, occurrence) == 0) {
+        const bool is_borne = hands_over_to_leader(run, occurrence) || cuts_nodes_apart(run, occurrence) ||
+                              is_hidden_by_cache(run, occurrence);
+        return is_borne ? FATE_TOUCHED : FATE_IDLE;
+    }
+    if (scenario->workload_count == 0 || scenario->script != NULL || asks_only_about_data(scenario)) {
+        return FATE_TOUCHED;
+    }
+    if (!load_has_met(run->load, occurrence->start)) {
+        return FATE_AFTER_LOAD;
+    }
+    return periods_is_late(scenario, fault) && load_is_cut_short(run->load, occurrence->start) ? FATE_LATE
+                                                                                               : FATE_TOUCHED;
+}
+
+static struct phrase fate_words(const struct fault_config *fault, enum fault_fate fate) {
+    switch (fate) {
+    case FATE_NOT_BEGUN:
+        return phrase_of("the fault \"%s\" affected nothing: %s", fault->name, trigger_words(fault).text);
+    case FATE_AFTER_LOAD:
+        return phrase_of("the fault \"%s\" met no request: let the clients go on, or expect only checks", fault->name);
+    case FATE_LATE:
+        return phrase_of("the run ends too soon after the fault \"%s\": increase \"duration\"", fault->name);
+    default:
+        return phrase_of("the fault \"%s\" affected nothing", fault->name);
+    }
+}
+
+/* The scenario then says itself what the fault should touch, which may be nothing. */
+static bool is_expected_fault(const struct scenario *scenario, const struct fault_config *fault) {
+    for (uint32_t i = 0; i < scenario->expectation_count; i++) {
+        const struct expectation *it = &scenario->expectations[i];
+        if (it->kind == EXPECT_FAULT && text_is_same(it->subject, fault->name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Nobody has chosen the times of a random fault, nor the faults that a hunt has saved. */
+static void add_idle_faults(struct findings *findings, const struct run *run) {
+    enum { MOST_NAMED = 3 };
+    const struct scenario *scenario = run->scenario;
+    uint8_t *fates = memory_new(scenario->fault_count, sizeof *fates);
+    for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
+        const struct fault_occurrence *it = cluster_occurrence(run->cluster, i);
+        const enum fault_fate fate = fates[it->fault] != FATE_UNFINISHED ? fate_of(run, it) : FATE_UNFINISHED;
+        fates[it->fault] = fate > fates[it->fault] ? (uint8_t)fate : fates[it->fault];
+    }
+    for (uint32_t i = 0, idle = 0, unfinished = 0; i < scenario->fault_count; i++) {
+        const struct fault_config *fault = &scenario->faults[i];
+        const bool must_hit = !fault_is_random(fault) && scenario->results == 0 && !run->was_stopped &&
+                              !(fates[i] <= FATE_IDLE && is_expected_fault(scenario, fault));
+        if (fates[i] == FATE_UNFINISHED && unfinished++ < MOST_NAMED) {
+            findings_add(findings, &(struct run_finding){.kind = FINDING_UNFINISHED_FAULT,
+                                                         .subject = phrase_of("%s", fault->name)});
+        } else if (fates[i] < FATE_TOUCHED && must_hit && idle++ < MOST_NAMED) {
+            findings_add(findings, &(struct run_finding){
+                                       .kind = FINDING_IDLE_FAULT,
+                                       .subject = phrase_of("%s", fault->name),
+                                       .detail = fate_words(fault, (enum fault_fate)fates[i]),
+                                       .is_avoided = fates[i] == FATE_AVOIDED &&
+                                                     !finding_list_has(&scenario->allowed, FINDING_IDLE_FAULT)});
+        }
+    }
+    free(fates);
+}
+
+bool occurrence_hits_system(const struct fault_occurrence *occurrence, const struct system_config *system) {
+    for (node_id node = system->first_node; node < system->first_node + system->nodes; node++) {
+        if (fault_hits_node(occurrence, node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- Defaults that decide a result ---- */
+
+static bool loses_node_of(const struct run *run, const struct system_config *system) {
+    for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
+        const struct fault_occurrence *it = cluster_occurrence(run->cluster, i);
+        const bool cuts = run->scenario->faults[it->fault].kind == FAULT_PARTITION;
+        if (cuts || (fault_does(run, it, HARM_DOWN | HARM_PAUSE) && occurrence_hits_system(it, system))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The clients of one library learn together. */
+static void add_idle_clients(struct findings *findings, const struct run *run, const struct workload_config *workload) {
+    const struct system_config *target = &run->scenario->systems[workload->target];
+    const bool has_rate = workload->arrivals == ARRIVALS_POISSON || workload->arrivals == ARRIVALS_UNIFORM;
+    const bool learns = route_learns(workload->policy.route) || workload->policy.avoid_down > 0;
+    if (!run->scenario->defaults.starts_clients || !has_rate || !learns || target->client_nodes > 0) {
+        return;
+    }
+    const bool is_idle = workload->clients > 1 && workload->rate > 0 && workload->rate <= workload->clients;
+    if (is_idle && target->nodes > 1 && loses_node_of(run, target)) {
+        findings_add_detail(findings, FINDING_IDLE_CLIENTS, workload->name,
+                            phrase_of("each of the %s clients sends a request only every %s, and pays a failed attempt "
+                                      "to learn that its node is lost; fewer \"clients\" at this rate would do better",
+                                      phrase_count(workload->clients).text,
+                                      phrase_seconds(workload->clients / workload->rate).text));
+    }
+}
+
+static uint32_t count_nearest_nodes(const struct network_config *network, const struct system_config *system,
+                                    uint32_t region) {
+    sim_time least = SIM_NEVER;
+    uint32_t ties = 0;
+    for (uint32_t node = 0; node < system->nodes; node++) {
+        const bool is_placed =
+            region != CONFIG_NO_REGION && system->regions != NULL && system->regions[node] != CONFIG_NO_REGION;
+        const sim_time trip =
+            is_placed ? network->round_trip[(size_t)region * network->region_count + system->regions[node]] : 0;
+        if (trip < least) {
+            least = trip;
+            ties = 0;
+        }
+        ties += trip == least;
+    }
+    return ties;
+}
+
+/* Equally near nodes only differ if one of them leads, or is lost. With two clients for each, no share is far off. */
+static void add_few_clients(struct findings *findings, const struct run *run, const struct workload_config *workload) {
+    const struct network_config *network = &run->scenario->network;
+    const struct system_config *target = &run->scenario->systems[workload->target];
+    if (!workload->policy.takes_turns || workload->policy.route != ROUTE_NEAREST ||
+        !(target->model->has_leader || loses_node_of(run, target))) {
+        return;
+    }
+    const uint32_t *regions = workload->client_regions;
+    for (uint32_t first = 0, next = 0; first < workload->clients; first = next) {
+        while (next < workload->clients && (regions == NULL || regions[next] == regions[first])) {
+            next++;
+        }
+        const uint32_t region = regions != NULL ? regions[first] : CONFIG_NO_REGION;
+        const uint32_t clients = next - first, nodes = count_nearest_nodes(network, target, region);
+        if (clients != nodes && clients < 2 * nodes && nodes > 1) {
+            const struct phrase where = phrase_of(" in %s", regions != NULL ? region_place(network, region) : "");
+            findings_add_detail(findings, FINDING_FEW_CLIENTS, workload->name,
+                                phrase_of("%u client%s%s cannot share %u equally near nodes evenly", clients,
+                                          clients == 1 ? "" : "s", regions != NULL ? where.text : "", nodes));
+            return;
+        }
+    }
+}
+
+void detect_scenario(const struct inquiry *inquiry, struct findings *findings) {
+    const struct run *run = inquiry->run;
+    const struct scenario *scenario = run->scenario;
+    add_start(findings, inquiry);
+    add_idle_faults(findings, run);
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        add_idle_clients(findings, run, &scenario->workloads[i]);
+        add_few_clients(findings, run, &scenario->workloads[i]);
+    }
+}

@@ -1,0 +1,82 @@
+#include "sim/judge/residency.h"
+
+#include "sim/base/memory.h"
+#include "sim/scenario/places/regions.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+enum { SAMPLED_KEYS = 1024 };
+
+/* Marks the systems that get the keys. The core cannot tell which of a service's or a feed's dependencies get them, so
+ * all of them count. */
+static void mark_systems(const struct run *run, const struct workload_config *workload,
+                         const struct request_scope *scope, bool *marks) {
+    const struct keys_config *keys = &workload->keys;
+    const bool is_of_home = scope->keys == SCOPE_KEYS_OF_HOME && keys->kind == KEYS_HOMES;
+    const uint64_t count = is_of_home ? keys->count / keys->home_count : keys->count;
+    const uint64_t first = keys->first + (is_of_home ? scope->home * count : 0);
+    const uint32_t systems = run->scenario->system_count;
+    bool *reached = memory_new(systems, sizeof *reached);
+    const bool passes_keys = workload_kinds[workload->kind].family == FAMILY_REGISTERS;
+    (passes_keys ? cluster_reach : cluster_depend)(run->cluster, workload->target, reached);
+
+    /* Of the systems behind a router, only those count to which it sends one of the keys. */
+    const uint32_t router = cluster_keeper(run->cluster, workload->target);
+    bool *behind = memory_new(systems, sizeof *behind), *chosen = memory_new(systems, sizeof *chosen);
+    bool is_routed = is_of_home && run->scenario->systems[router].model->home != NULL;
+    for (uint64_t i = 0; i <= SAMPLED_KEYS && is_routed; i++) {
+        const uint32_t home = cluster_home(run->cluster, router, first + (count - 1) * i / SAMPLED_KEYS);
+        is_routed = home != UINT32_MAX;
+        if (is_routed) {
+            chosen[home] = true;
+        }
+    }
+    cluster_reach(run->cluster, router, behind);
+    for (uint32_t i = 0; i < systems; i++) {
+        const struct system_config *system = &run->scenario->systems[i];
+        const bool is_gateway = system->use_count > 0 && system->model->peek == NULL && system->model->holds == NULL;
+        const bool is_passed_over = is_routed && behind[i] && !chosen[i];
+        marks[i] |= reached[i] && !is_gateway && !is_passed_over;
+    }
+    free(chosen);
+    free(behind);
+    free(reached);
+}
+
+void residency_judge(const struct run *run, struct run_expectation *judged) {
+    const struct scenario *scenario = run->scenario;
+    const struct network_config *network = &scenario->network;
+    bool *stores = memory_new(scenario->system_count, sizeof *stores);
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        mark_systems(run, &scenario->workloads[i], &judged->expectation->scope, stores);
+    }
+    bool *is_named = memory_new(network->region_count, sizeof *is_named), has_allowed = false;
+    uint32_t *others = memory_new(network->region_count, sizeof *others), count = 0;
+    for (const struct system_config *it = scenario->systems; it < scenario->systems + scenario->system_count; it++) {
+        for (uint32_t node = 0; stores[it - scenario->systems] && node < it->nodes - it->client_nodes; node++) {
+            const uint32_t region = network_region_of(network, it->regions[node]);
+            const bool is_allowed = judged->expectation->allowed_places[it->regions[node]];
+            has_allowed |= is_allowed;
+            if (!is_allowed && !is_named[region]) {
+                is_named[region] = true;
+                others[count++] = region;
+            }
+        }
+    }
+    struct text words = {0};
+    text_add(&words, "%s", count == 0 ? (has_allowed ? "" : "stored by no node") : has_allowed ? "also " : "");
+    for (uint32_t i = 0; i < count; i++) {
+        text_add(&words, "%s%s",
+                 i == 0          ? "stored in "
+                 : i + 1 < count ? ", "
+                                 : " and ",
+                 region_place(network, others[i]));
+    }
+    judged->verdict = count > 0 ? VERDICT_VIOLATED : has_allowed ? VERDICT_HOLDS : VERDICT_INCONCLUSIVE;
+    snprintf(judged->detail, sizeof judged->detail, "%s", words.length > 0 ? words.bytes : "");
+    text_free(&words);
+    free(others);
+    free(is_named);
+    free(stores);
+}

@@ -1,0 +1,37 @@
+/* Faults in words for people, with the nodes as the subject. */
+#ifndef SIM_REPORT_FAULT_WORDS_H
+#define SIM_REPORT_FAULT_WORDS_H
+
+#include "sim/run/run.h"
+#include "sim/run/words/phrase.h"
+
+/* "Oregon 1", "api/2"; "db" if it is the system's only node, and is not named by its place. */
+struct phrase node_words(const struct run *run, node_id node);
+
+/* "counter/1 crashes", "the leader store/3 is cut off" */
+struct phrase fault_event_words(const struct run *run, const struct fault_occurrence *occurrence);
+/* While it lasts: "counter/1 is down" */
+struct phrase fault_state_words(const struct run *run, const struct fault_occurrence *occurrence);
+/* At its end: "counter/1 is back", "a fault ends, but another keeps counter/1 down" */
+struct phrase fault_end_words(const struct run *run, const struct fault_occurrence *occurrence);
+
+bool fault_hits_system(const struct run *run, const struct fault_occurrence *occurrence, uint32_t system);
+bool fault_hits_leader(const struct run *run,
+                       const struct fault_occurrence *occurrence); /* false while the run goes on */
+bool fault_does(const struct run *run, const struct fault_occurrence *occurrence, uint32_t harm); /* enum fault_harm */
+
+/* The target "all" has no clients. This tells which of their messages a degrade fault spares, where a reader would not
+ * expect that: its other end is "all" too, or a region, which does have clients. */
+enum { SPARES_FROM_CLIENTS = 1, SPARES_TO_CLIENTS = 2 };
+uint32_t fault_spared_messages(const struct fault_config *fault);
+
+/* Whether one of several nodes leads the whole system. In a log, each partition has a leader of its own. */
+bool system_is_led(const struct system_config *system);
+/* The same, unless the whole run had no leader and writes succeeded all the same, as in single-decree Paxos. */
+bool system_needs_leader(const struct run *run, uint32_t system);
+/* The node that leads the system at this time, in the highest term; NODE_NONE: none. */
+node_id leader_at(const struct run *run, uint32_t system, sim_time at);
+/* A parameter of the system's model that is a time; 0: it has none of this name. */
+sim_time system_time_parameter(const struct system_config *system, const char *name);
+
+#endif

@@ -1,0 +1,171 @@
+/* What a design survives, in words and as JSON. */
+#include "sim/analysis/survival/survival.h"
+
+#include "sim/run/words/names.h"
+
+#include <string.h>
+
+#define UNKNOWN "not known for this model with these settings"
+
+static struct phrase name_node(const struct scenario *scenario, node_id node) {
+    const struct system_config *system = scenario_system_of(scenario, node);
+    return phrase_of("%s/%u", system->name, node - system->first_node + 1);
+}
+
+struct phrase survival_any_words(uint32_t count, const char *noun) {
+    static const char *const numbers[] = {"", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"};
+    const bool has_word = count < sizeof numbers / sizeof numbers[0];
+    return phrase_of("any %s %s%s", has_word ? numbers[count] : phrase_count(count).text, noun, count == 1 ? "" : "s");
+}
+
+/* "any one node or region", "any two nodes, or any one zone"; "": it survives none of these for certain. */
+static struct phrase survived_words(const struct survival *survival, const struct survival_limit *limit) {
+    const uint32_t zones = survival->has_zones && limit->zones > limit->regions ? limit->zones : 0;
+    const uint32_t counts[] = {limit->nodes, zones, limit->regions};
+    const bool are_bounds[] = {limit->has_more_nodes, limit->has_more_zones, limit->has_more_regions};
+    static const char *const nouns[] = {"node", "zone", "region"};
+    struct phrase words = {""};
+    uint32_t last = 0;
+    bool was_bound = false;
+    for (size_t i = 0; i < sizeof counts / sizeof counts[0]; i++) {
+        if (counts[i] > 0 && counts[i] == last && are_bounds[i] == was_bound) {
+            words = phrase_of("%s or %s%s", words.text, nouns[i], last == 1 ? "" : "s");
+        } else if (counts[i] > 0) {
+            words = phrase_of("%s%s%s%s", words.text, last > 0 ? ", or " : "", are_bounds[i] ? "at least " : "",
+                              survival_any_words(counts[i], nouns[i]).text);
+            last = counts[i];
+            was_bound = are_bounds[i];
+        }
+    }
+    return words;
+}
+
+static bool has_fatal_zone(const struct network_config *network, const struct survival_limit *limit, uint32_t region) {
+    for (uint32_t zone = 0; zone < network->region_count; zone++) {
+        if (zone != region && limit->is_fatal[zone] && network_region_of(network, zone) == region) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* "Virginia or Ireland". A fatal zone stands for its region too. */
+struct phrase survival_fatal_words(const struct scenario *scenario, const struct survival_limit *limit) {
+    enum { MOST_LISTED = 4 };
+    const struct network_config *network = &scenario->network;
+    struct phrase list = {""};
+    uint32_t count = 0;
+    for (uint32_t place = 0; place < network->region_count; place++) {
+        if (limit->is_fatal[place] && !has_fatal_zone(network, limit, place) && count++ < MOST_LISTED) {
+            list = phrase_of("%s%s%s", list.text, count > 1 ? " or " : "", region_place(network, place));
+        }
+    }
+    return count > MOST_LISTED ? phrase_of("%s or %u more", list.text, count - MOST_LISTED) : list;
+}
+
+/* The only node of a system in a place has the name of that place: "Virginia", or "store in Virginia". */
+static bool is_named_as_fatal_place(const struct scenario *scenario, const struct survival_limit *limit, node_id node) {
+    if (!names_by_place(scenario, node)) {
+        return false;
+    }
+    const struct system_config *system = scenario_system_of(scenario, node);
+    const uint32_t place = system->regions[node - system->first_node];
+    return limit->is_fatal[place] &&
+           phrase_ends_with(names_node(scenario, node).text, region_place(&scenario->network, place));
+}
+
+static struct phrase limit_words(const struct scenario *scenario, const struct survival *survival, enum access access) {
+    const struct survival_limit *limit = &survival->of[access];
+    if (!limit->is_known) {
+        return phrase_of("%s", limit->has_more_nodes ? "not known for a design of this size" : UNKNOWN);
+    }
+    const struct phrase survived = survived_words(survival, limit);
+    struct phrase fatal = survival_fatal_words(scenario, limit);
+    if (limit->nodes == 0 && !is_named_as_fatal_place(scenario, limit, limit->fatal_nodes[0])) {
+        fatal = phrase_of("%s%s%s", names_target(scenario, limit->fatal_nodes[0]).text,
+                          fatal.text[0] != '\0' ? " or " : "", fatal.text);
+    }
+    if (survived.text[0] == '\0') {
+        return phrase_of("nothing (service stops if %s is lost)", fatal.text);
+    }
+    return fatal.text[0] != '\0' ? phrase_of("%s, but not %s", survived.text, fatal.text) : survived;
+}
+
+static struct phrase loss_words(const struct scenario *scenario, const struct survival *survival) {
+    const struct survival_limit *of = survival->of;
+    const struct phrase reads = limit_words(scenario, survival, ACCESS_READ);
+    const struct phrase writes = limit_words(scenario, survival, ACCESS_WRITE);
+    if (!of[ACCESS_WRITE].is_asked) {
+        return of[ACCESS_READ].is_asked ? reads : (struct phrase){""};
+    }
+    const char *risk = "";
+    if (survival->can_lose_writes) {
+        risk = strstr(writes.text, ", but ") != NULL ? "; it can lose acknowledged writes"
+                                                     : ", but can lose acknowledged writes";
+    }
+    if (!of[ACCESS_READ].is_asked || strcmp(reads.text, writes.text) == 0) {
+        return phrase_of("%s%s", writes.text, risk);
+    }
+    const bool is_feed = scenario->workloads[0].kind == WORKLOAD_FEED;
+    return phrase_of("for %s, %s; for %s, %s%s", is_feed ? "loads" : "reads", reads.text, is_feed ? "posts" : "writes",
+                     writes.text, risk);
+}
+
+struct phrase survival_words(const struct scenario *scenario, const struct survival *survival) {
+    const bool is_tight = survival_marks_of(survival).has_tight_deadline;
+    return phrase_of("%s%s", loss_words(scenario, survival).text,
+                     is_tight ? "; retries at lost nodes can then make some requests miss their deadline" : "");
+}
+
+struct phrase survival_name_points(const struct scenario *scenario, const struct single_point *points, uint32_t count) {
+    struct phrase list = {""};
+    for (uint32_t i = 0; i < count; i++) {
+        list = phrase_of("%s%s%s", list.text, i > 0 ? " or " : "", region_place(&scenario->network, points[i].place));
+    }
+    return list;
+}
+
+/* ---- JSON ---- */
+
+static void put_limit(const struct scenario *scenario, const struct survival_limit *limit, struct json_writer *json) {
+    if (!limit->is_known) {
+        json_put_null(json, "nodes");
+        json_put_null(json, "fatal_places");
+        return;
+    }
+    json_put_count(json, "nodes", limit->nodes);
+    json_put_count(json, "zones", limit->zones);
+    json_put_count(json, "regions", limit->regions);
+    json_put_bool(json, "at_least", limit->has_more_nodes || limit->has_more_zones || limit->has_more_regions);
+    json_put_bool(json, "tight_deadline", limit->has_tight_deadline);
+    json_begin_array(json, "fatal_places");
+    for (uint32_t place = 0; place < scenario->network.region_count; place++) {
+        if (limit->is_fatal[place]) {
+            json_put_string(json, NULL, scenario->network.regions[place]);
+        }
+    }
+    json_end(json);
+    json_begin_array(json, "fatal_nodes");
+    for (uint32_t i = 0; i <= limit->nodes && limit->nodes < SURVIVAL_MOST_NAMED && !limit->has_more_nodes; i++) {
+        json_put_string(json, NULL, name_node(scenario, limit->fatal_nodes[i]).text);
+    }
+    json_end(json);
+}
+
+void survival_put(const struct scenario *scenario, const struct survival *survival, const char *key,
+                  struct json_writer *json) {
+    static const char *const names[ACCESS_COUNT] = {"reads", "writes"};
+    json_begin_object(json, key);
+    for (enum access access = ACCESS_READ; access < ACCESS_COUNT; access++) {
+        json_begin_object(json, names[access]);
+        put_limit(scenario, &survival->of[access], json);
+        json_end(json);
+    }
+    if (survival->of[ACCESS_WRITE].is_known) {
+        json_put_bool(json, "can_lose_writes", survival->can_lose_writes);
+    } else {
+        json_put_null(json, "can_lose_writes");
+    }
+    json_put_string(json, "words", survival_words(scenario, survival).text);
+    json_end(json);
+}
