@@ -120,7 +120,7 @@ bool quorums_always_overlap(const struct scenario *scenario) {
         const struct system_config *system = &scenario->systems[scenario->workloads[i].target];
         const struct traits traits = {.model = system->model, .params = system->params};
         if (system->model->has_leader || !traits_have(&traits, TRAIT_REPLICAS) ||
-            system->model->allows_stale_reads == NULL || lax_is_system(scenario, system)) {
+            system->model->allows_stale_reads == NULL || weak_reads_are_allowed(scenario, system)) {
             return false;
         }
     }
@@ -130,7 +130,7 @@ bool quorums_always_overlap(const struct scenario *scenario) {
 struct phrase stale_reason_of(const struct scenario *scenario) {
     const struct system_config *system = &scenario->systems[scenario->workloads[0].target];
     const struct traits traits = {.model = system->model, .params = system->params};
-    if (lax_is_system(scenario, system)) {
+    if (weak_reads_are_allowed(scenario, system)) {
         const bool has_quorums = traits_parameter(system->model, "r") != NULL;
         return phrase_of("%s; fewer keys or more jitter may show it",
                          has_quorums ? "r + w ≤ n" : "a replica answers alone");

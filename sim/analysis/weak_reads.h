@@ -6,11 +6,8 @@
 #include "sim/run/run.h"
 
 /* Whether the model of the system, or of one that holds its data, says so. */
-bool lax_allows_stale_reads(const struct run *run, uint32_t system);
-bool lax_is_system(const struct scenario *scenario, const struct system_config *system); /* its own model says so */
-
-/* For a result of linearizable that holds. It becomes inconclusive if the design allows stale reads, all delays are
- * constant, and no fault had an effect. */
-void lax_doubt_check(const struct run *run, uint32_t system, struct check_result *result);
+bool weak_reads_reach(const struct run *run, uint32_t system);
+bool weak_reads_are_allowed(const struct scenario *scenario,
+                            const struct system_config *system); /* its own model says so */
 
 #endif

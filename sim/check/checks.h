@@ -135,10 +135,11 @@ struct check {
     /* The verdict depends on timeouts that suit the network, and on capacity for the load. A hunt on a model provides
      * both. A hunt on a scenario judges the check only if the scenario expects it. */
     bool is_timely;
-    bool is_eventual;    /* it asks for something in the end, and the scenario states no time limit for that */
-    bool has_time_limit; /* an expectation may state it, as "within" */
-    bool ignores_reads;  /* it judges the same without the reads of the history */
-    bool needs_all_keys; /* it gets all operations, even if only a share of the keys is judged */
+    bool is_eventual;         /* it asks for something in the end, and the scenario states no time limit for that */
+    bool has_time_limit;      /* an expectation may state it, as "within" */
+    bool ignores_reads;       /* it judges the same without the reads of the history */
+    bool needs_all_keys;      /* it gets all operations, even if only a share of the keys is judged */
+    bool judges_settled_data; /* after a run has settled (sim/run/settle.h), it needs no quiet end */
     enum check_need needs;
     enum check_about about;
 };

@@ -2,9 +2,12 @@
 
 #include <string.h>
 
+#include "sim/measure/metric_name.h"
+
 const char *const finding_level_names[FINDING_LEVELS] = {"failure", "undecided", "warning", "note"};
 
-#define FAILING "progress majority-serves availability nines throughput outage"
+#define FAILING "progress majority-serves"
+#define FAILING_METRICS (METRIC_AVAILABILITY | METRIC_NINES | METRIC_THROUGHPUT | METRIC_OUTAGE)
 
 const struct finding_description finding_kinds[FINDING_KINDS] = {
     [FINDING_VIOLATED] = {.name = "violated",
@@ -25,7 +28,8 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
     [FINDING_WRITES_LOST] =
         {.name = "writes-lost",
          .is_of_service = true,
-         .expected_by = "no-lost-writes linearizable lost",
+         .expected_by = "no-lost-writes linearizable",
+         .expected_by_metrics = METRIC_LOST,
          .rules_out = true,
          .level = FINDING_WARNING,
          .unit = FINDING_COUNT,
@@ -67,7 +71,8 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
     [FINDING_WORK_LOST] =
         {.name = "work-lost",
          .is_of_service = true,
-         .expected_by = "at-least-once exactly-once no-missed-messages no-half-orders lost",
+         .expected_by = "at-least-once exactly-once no-missed-messages no-half-orders",
+         .expected_by_metrics = METRIC_LOST,
          .rules_out = true,
          .level = FINDING_WARNING,
          .unit = FINDING_COUNT,
@@ -111,6 +116,7 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
         {.name = "fails-without-fault",
          .is_of_service = true,
          .expected_by = FAILING,
+         .expected_by_metrics = FAILING_METRICS,
          .rules_out = true,
          .level = FINDING_WARNING,
          .unit = FINDING_SHARE,
@@ -201,6 +207,7 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
     [FINDING_REQUESTS_HANG] = {.name = "requests-hang",
                                .is_of_service = true,
                                .expected_by = FAILING,
+                               .expected_by_metrics = FAILING_METRICS,
                                .level = FINDING_WARNING,
                                .unit = FINDING_COUNT,
                                .sentence = "{value} {request hangs|requests hang} at the end",
@@ -212,7 +219,8 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
     [FINDING_BACKLOG_GROWS] =
         {.name = "backlog-grows",
          .is_of_service = true,
-         .expected_by = FAILING " queue backlog lag latency",
+         .expected_by = FAILING,
+         .expected_by_metrics = FAILING_METRICS | METRIC_QUEUE | METRIC_BACKLOG | METRIC_LAG | METRIC_LATENCY,
          .rules_out = true,
          .level = FINDING_WARNING,
          .meaning = "Work arrives faster than the system finishes it, and would pile up for as long as the load lasts. "
@@ -233,6 +241,7 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
         {.name = "no-recovery",
          .is_of_service = true,
          .expected_by = FAILING,
+         .expected_by_metrics = FAILING_METRICS,
          .denies_service = true,
          .level = FINDING_WARNING,
          .sentence = "no recovery {when}: requests{subject} still fail",

@@ -3,6 +3,7 @@
 #define SIM_CHECK_FINDING_KINDS_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 /* From the most serious. Only the first two change the exit status. */
 enum finding_level { FINDING_FAILURE, FINDING_DOUBT, FINDING_WARNING, FINDING_NOTE, FINDING_LEVELS };
@@ -86,8 +87,9 @@ struct finding_description {
     bool is_alarm;                /* the released JSON field "alarms" lists it */
     bool is_fixed;                /* "allow" and "deny" cannot change its level */
     /* Not NULL: with the strict levels it is a failure, under the conditions of sim/judge/findings/levels.c. These
-     * are the checks, and the words in names of metrics, with which a scenario can expect it. */
+     * are the checks with which a scenario can expect it. */
     const char *expected_by;
+    uint64_t expected_by_metrics; /* likewise: the metrics with one of these words (sim/measure/metric_name.h) */
 };
 extern const struct finding_description finding_kinds[FINDING_KINDS];
 

@@ -2,6 +2,7 @@
 
 #include "sim/base/text.h"
 #include "sim/machine/application.h"
+#include "sim/machine/inspect/step_watcher.h"
 
 #include <stdio.h>
 
@@ -126,4 +127,14 @@ node_id programs_find_silent(const struct cluster *cluster) {
         }
     }
     return NODE_NONE;
+}
+
+struct check_result programs_tell_failed_assertion(const struct cluster *cluster) {
+    const struct failed_assertion *failed = cluster_failed_assertion(cluster);
+    struct check_result result = {.looked_at = 1};
+    verdict_violate(&result, VIOLATION_EXIT, failed->at);
+    verdict_name_node(&result, failed->node, failed->at);
+    verdict_add(&result, "%s finds that \"%s\" is false, at %s", cluster_name(cluster, failed->node), failed->condition,
+                failed->place);
+    return result;
 }

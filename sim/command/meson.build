@@ -118,7 +118,7 @@ command_sources = [
   'run/added_outputs.c',
   'run/branch.c',
   'run/run_script.c',
-  'run/twin_process.c',
+  'run/control_process.c',
   'steps/shrink_to_steps.c',
   'sweep/baseline_words.c',
   'sweep/choice_runs.c', 'sweep/choice_show.c',

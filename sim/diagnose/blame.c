@@ -1,5 +1,6 @@
 #include "sim/diagnose/blame.h"
 
+#include "sim/analysis/requests.h"
 #include "sim/base/memory.h"
 #include "sim/report/goals.h"
 #include "sim/scenario/derive.h"
@@ -8,16 +9,28 @@
 #include <math.h>
 #include <stdlib.h>
 
-static enum blame try_without(const struct run *run, uint32_t fault, const struct run_symptom *symptom,
-                              double *remaining) {
+/* Something that went wrong: its amount in the run, and a RERUN_SCENARIO that measures it in another. */
+struct symptom {
+    double amount;
+    struct rerun rerun;
+};
+
+static bool appears_in(const struct run *run, const struct scenario *scenario, struct symptom symptom) {
+    double amount = 0;
+    symptom.rerun.scenario = scenario;
+    return run_again(run, &symptom.rerun, &amount) == RERUN_RAN && amount > 0;
+}
+
+static enum blame try_without(const struct run *run, uint32_t fault, struct symptom symptom, double *remaining) {
     struct scenario *without = derive_without_fault(run->scenario, fault);
-    const enum blame blame = retrial_blame(run, without, symptom, remaining);
+    symptom.rerun.scenario = without;
+    const enum blame blame = blame_test(run, symptom.rerun, symptom.amount, remaining);
     scenario_free(without);
     return blame;
 }
 
 /* That a fault is needed does not make it enough. So "when" needs a run that has only the named faults. */
-static struct occasion confirm(const struct run *run, struct occasion occasion, const struct run_symptom *symptom) {
+static struct occasion confirm(const struct run *run, struct occasion occasion, struct symptom symptom) {
     const struct scenario *scenario = run->scenario;
     if (occasion.fault == NULL || occasion.is_unproven || scenario->fault_count == 1u + (occasion.also != NULL)) {
         return occasion;
@@ -28,8 +41,7 @@ static struct occasion confirm(const struct run *run, struct occasion occasion, 
         keeps[occasion.also->fault] = true;
     }
     struct scenario *only = derive_with_faults(scenario, keeps);
-    double amount = 0;
-    if (!retrial_measure(run, only, run->seed, symptom, &amount) || amount <= 0) {
+    if (!appears_in(run, only, symptom)) {
         occasion.is_unproven = true;
         occasion.also = NULL;
     }
@@ -64,9 +76,9 @@ static double excess_in(const struct run *run, const struct expectation *goal, s
     return goal->has_low && value < goal->low ? goal->low - value : value - goal->high;
 }
 
-static double measure_miss(const struct run_symptom *symptom, const struct run *run) {
-    const struct missed_goal *missed = symptom->context;
-    return excess_in(run, missed->goal, missed->period);
+static void read_miss(const struct run *run, const struct rerun *rerun, void *amount) {
+    const struct missed_goal *missed = rerun->context;
+    *(double *)amount = excess_in(run, missed->goal, missed->period);
 }
 
 struct occasion blame_goal(const struct run *run, const struct fault_occurrence *fault, const struct expectation *goal,
@@ -78,22 +90,21 @@ struct occasion blame_goal(const struct run *run, const struct fault_occurrence 
     }
     /* Some metrics are only counted if an expectation names them. */
     const struct expectation counted = {.kind = EXPECT_METRIC, .subject = goal->subject, .scope = goal->scope};
-    struct run_symptom symptom = {
-        .measure = measure_miss, .context = &missed, .expectation = &counted, .needs_operations = true};
-    symptom.amount = measure_miss(&symptom, run);
+    const struct symptom symptom = {
+        excess_in(run, goal, missed.period),
+        {RERUN_SCENARIO, .only = &counted, .needs_operations = true, .read = read_miss, .context = &missed}};
     double remaining = 0;
-    const enum blame blame = try_without(run, fault->fault, &symptom, &remaining);
+    const enum blame blame = try_without(run, fault->fault, symptom, &remaining);
     struct occasion occasion = occasion_of_fault(blame == BLAME_INNOCENT ? NULL : fault);
     occasion.is_unproven = blame == BLAME_UNPROVEN;
-    return confirm(run, occasion, &symptom);
+    return confirm(run, occasion, symptom);
 }
 
 /* ---- Violated checks ---- */
 
-static double measure_violation(const struct run_symptom *symptom, const struct run *run) {
-    (void)symptom;
-    assert(run->expectation_count == 1);
-    return run->expectations[0].verdict == VERDICT_VIOLATED;
+static void read_violation(const struct run *run, const struct rerun *, void *amount) {
+    assert(run->result->expectation_count == 1);
+    *(double *)amount = run->result->expectations[0].verdict == VERDICT_VIOLATED;
 }
 
 static struct expectation expectation_of(const struct scenario *scenario, const struct run_check *check) {
@@ -120,10 +131,9 @@ static const struct fault_occurrence *next_suspect(const struct run *run, const 
     return NULL;
 }
 
-static bool is_violated_without_faults(const struct run *run, const struct run_symptom *symptom) {
+static bool is_violated_without_faults(const struct run *run, struct symptom symptom) {
     struct scenario *calm = derive_without_faults(run->scenario);
-    double amount = 0;
-    const bool is_violated = retrial_measure(run, calm, run->seed, symptom, &amount) && amount > 0;
+    const bool is_violated = appears_in(run, calm, symptom);
     scenario_free(calm);
     return is_violated;
 }
@@ -131,14 +141,14 @@ static bool is_violated_without_faults(const struct run *run, const struct run_s
 struct occasion blame_check(const struct run *run, const struct run_check *check,
                             const struct fault_occurrence *likeliest, bool *needs_no_fault) {
     const struct expectation expectation = expectation_of(run->scenario, check);
-    const struct run_symptom symptom = {.measure = measure_violation, .amount = 1, .expectation = &expectation};
+    const struct symptom symptom = {1, {RERUN_SCENARIO, .only = &expectation, .read = read_violation}};
     bool *is_tried = memory_new(run->scenario->fault_count, sizeof *is_tried);
     struct occasion found = occasion_of_fault(NULL);
     bool is_proven = false;
     const struct fault_occurrence *suspect = likeliest != NULL ? likeliest : next_suspect(run, check, is_tried);
     for (; suspect != NULL && !is_proven; suspect = next_suspect(run, check, is_tried)) {
         double remaining;
-        const enum blame blame = try_without(run, suspect->fault, &symptom, &remaining);
+        const enum blame blame = try_without(run, suspect->fault, symptom, &remaining);
         is_tried[suspect->fault] = true;
         is_proven = blame == BLAME_GUILTY;
         if (is_proven || (blame == BLAME_UNPROVEN && found.fault == NULL)) {
@@ -149,9 +159,61 @@ struct occasion blame_check(const struct run *run, const struct run_check *check
     for (; suspect != NULL && found.also == NULL; suspect = next_suspect(run, check, is_tried)) {
         double remaining;
         is_tried[suspect->fault] = true;
-        found.also = try_without(run, suspect->fault, &symptom, &remaining) == BLAME_GUILTY ? suspect : NULL;
+        found.also = try_without(run, suspect->fault, symptom, &remaining) == BLAME_GUILTY ? suspect : NULL;
     }
     free(is_tried);
-    *needs_no_fault = found.fault == NULL && is_violated_without_faults(run, &symptom);
-    return confirm(run, found, &symptom);
+    *needs_no_fault = found.fault == NULL && is_violated_without_faults(run, symptom);
+    return confirm(run, found, symptom);
+}
+
+/* ---- Clocks ---- */
+
+double run_lost_writes(const struct run *run) {
+    double lost = 0;
+    return measures_value(run->measures, "write.lost", measures_find_window(run->measures, "all"), &lost) ? lost : 0;
+}
+
+static void read_lost_writes(const struct run *run, const struct rerun *, void *lost) {
+    *(double *)lost = run_lost_writes(run);
+}
+
+enum blame blame_clocks(const struct run *run, uint32_t system, double lost, double *remaining) {
+    const struct scenario *scenario = run->scenario;
+    bool *keeps = memory_new(scenario->fault_count, sizeof *keeps);
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
+        keeps[i] = scenario->faults[i].kind != FAULT_CLOCK_JUMP && scenario->faults[i].kind != FAULT_CLOCK_DRIFT;
+    }
+    struct scenario *equal = derive_with_faults(scenario, keeps);
+    struct system_config *systems = arena_alloc(&equal->arena, scenario->system_count * sizeof *systems);
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        systems[i] = scenario->systems[i];
+    }
+    systems[system].clock_offsets = NULL;
+    systems[system].clock_drifts = NULL;
+    equal->systems = systems;
+    const struct rerun rerun = {RERUN_SCENARIO, .scenario = equal, .read = read_lost_writes};
+    const enum blame blame = blame_test(run, rerun, lost, remaining);
+    scenario_free(equal);
+    free(keeps);
+    return blame;
+}
+
+/* ---- Retries ---- */
+
+static void read_failed_share(const struct run *run, const struct rerun *, void *share) {
+    *(double *)share = requests_failed_or_hanging_share(run);
+}
+
+bool blame_try_retries(const struct run *run, const struct workload_config *workload, const char *retries,
+                       sim_time harmless_at, double *failed) {
+    char *setting = memory_format("%s%s.retries=%s", workload->name[0] != '\0' ? "workloads." : "workload",
+                                  workload->name, retries);
+    struct scenario *retrying = derive_with_settings(run->scenario, (const char *[]){setting}, 1, nullptr);
+    const struct rerun rerun = {RERUN_SCENARIO, .scenario = retrying, .harmless_at = harmless_at,
+                                .read = read_failed_share};
+    *failed = 0;
+    const bool is_tried = retrying != nullptr && run_again(run, &rerun, failed) == RERUN_RAN;
+    scenario_free(retrying);
+    free(setting);
+    return is_tried;
 }

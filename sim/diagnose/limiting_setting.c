@@ -1,21 +1,17 @@
 #include "sim/diagnose/limiting_setting.h"
 
-#include "sim/base/interrupt.h"
 #include "sim/base/memory.h"
-#include "sim/base/range.h"
-#include "sim/base/room.h"
-#include "sim/judge/claims.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/judge/findings/curable.h"
-#include "sim/judge/retrial.h"
 #include "sim/report/findings/limit_words.h"
-#include "sim/run/crash.h"
+#include "sim/run/checks/assumptions.h"
 #include "sim/scenario/derive.h"
 
 #include <assert.h>
 #include <math.h>
 #include <stdlib.h>
 
-enum { MOST_SUSPECTS = 16, STEPS = 3, MOST_TRIED_EVENTS = 4000000 };
+enum { MOST_SUSPECTS = 16, STEPS = 3 };
 
 struct suspect {
     struct limit_hits hits; /* of the whole run, with the words of the hit that needed most */
@@ -24,13 +20,13 @@ struct suspect {
 };
 
 struct inquest {
-    const struct inquiry *inquiry;
+    const struct analysis *analysis;
     struct findings *findings;
     struct fault_periods periods;
     struct suspect suspects[MOST_SUSPECTS];
     uint32_t count;
     uint64_t removed; /* a bit for each finding that is gone if its limit is raised */
-    uint64_t events_left;
+    bool is_refused;  /* the planner makes no more runs */
 };
 _Static_assert(FINDINGS_MOST <= 64, "a set of findings has a bit for each");
 
@@ -80,8 +76,9 @@ uint32_t count_early_faults(const struct run *run) {
 /* ---- Suspects ---- */
 
 static bool is_excused_by_timeout(const struct run *run) {
-    for (const struct unchecked_claim *it = run->unchecked; it < run->unchecked + run->unchecked_count; it++) {
-        if (it->is_excused && claims_lacks_time_to_reply(run->scenario, it->name, it->system)) {
+    for (const struct unchecked_claim *it = run->result->unchecked;
+         it < run->result->unchecked + run->result->unchecked_count; it++) {
+        if (it->is_excused && assumption_of_replies_is_broken(run->scenario, it->name, it->system)) {
             return true;
         }
     }
@@ -93,7 +90,7 @@ static bool may_have_limit(const struct inquest *inquest, const struct run_findi
     case FINDING_VIOLATED:
         return !curable_is_unsafe(finding);
     case FINDING_EXCUSED:
-        return is_excused_by_timeout(inquest->inquiry->run);
+        return is_excused_by_timeout(inquest->analysis->run);
     case FINDING_WORK_LOST:
     case FINDING_WORK_DOUBLED: /* after a fault, a longer timeout would only put that off until the run has ended */
         return finding->level != FINDING_NOTE && inquest->periods.count == 0;
@@ -143,7 +140,7 @@ static struct limit_hits sum_hits(struct hit_list list, const struct limit_hits 
 /* The twin has the phases too, and it shows the trouble that needs no fault. */
 static bool is_of_faults(const struct inquest *inquest, const struct run_finding *finding) {
     const bool is_in_twin = finding->kind == FINDING_FAILS_WITHOUT_FAULT ||
-                            (finding->kind == FINDING_BACKLOG_GROWS && inquest->inquiry->backlog.is_in_twin);
+                            (finding->kind == FINDING_BACKLOG_GROWS && inquest->analysis->backlog.is_in_control);
     return !is_in_twin && finding->period <= inquest->periods.count;
 }
 
@@ -154,8 +151,8 @@ static uint64_t find_touched(const struct inquest *inquest, const struct limit_h
         if (may_have_limit(inquest, finding)) {
             const struct interval time = time_of_finding(inquest, finding);
             const bool is_compared = is_of_faults(inquest, finding);
-            const uint32_t usual = is_compared ? sum_hits(inquest->inquiry->twin_hits, limit, time).count : 0;
-            touched |= (uint64_t)(sum_hits(inquest->inquiry->hits, limit, time).count > usual) << i;
+            const uint32_t usual = is_compared ? sum_hits(inquest->analysis->control.hits, limit, time).count : 0;
+            touched |= (uint64_t)(sum_hits(inquest->analysis->hits, limit, time).count > usual) << i;
         }
     }
     return touched;
@@ -176,17 +173,17 @@ static bool is_likelier(const struct suspect *one, const struct suspect *other) 
 }
 
 /* Patient clients would only hide a growing backlog until the run ends. But a short timeout can cause one. */
-static bool hides_overload(const struct inquiry *inquiry, const struct limit_hits *limit) {
-    return inquiry->backlog.is_in_run && limit->kind == HIT_BY_CLIENT &&
+static bool hides_overload(const struct analysis *analysis, const struct limit_hits *limit) {
+    return analysis->backlog.is_in_run && limit->kind == HIT_BY_CLIENT &&
            !text_is_same(limit->parameter, "retries.timeout");
 }
 
 static void list_suspects(struct inquest *inquest) {
-    const struct hit_list list = inquest->inquiry->hits;
+    const struct hit_list list = inquest->analysis->hits;
     struct limit_hits seen[MOST_SUSPECTS];
     uint32_t seen_count = 0;
     for (const struct limit_hits *it = list.items; it < list.items + list.count && seen_count < MOST_SUSPECTS; it++) {
-        bool is_new = it->kind != HIT_RETRIED && !hides_overload(inquest->inquiry, it);
+        bool is_new = it->kind != HIT_RETRIED && !hides_overload(inquest->analysis, it);
         for (uint32_t i = 0; i < seen_count && is_new; i++) {
             is_new = !is_same_limit(&seen[i], it);
         }
@@ -196,7 +193,7 @@ static void list_suspects(struct inquest *inquest) {
         seen[seen_count++] = *it;
         struct suspect suspect = {.hits = sum_hits(list, it, (struct interval){0, SIM_NEVER}),
                                   .findings = find_touched(inquest, it)};
-        if (suspect.findings != 0 && limit_setting_find(inquest->inquiry->run->scenario, it, &suspect.setting)) {
+        if (suspect.findings != 0 && limit_setting_find(inquest->analysis->run->scenario, it, &suspect.setting)) {
             uint32_t at = inquest->count++;
             for (; at > 0 && is_likelier(&suspect, &inquest->suspects[at - 1]); at--) {
                 inquest->suspects[at] = inquest->suspects[at - 1];
@@ -261,8 +258,8 @@ static bool has_other_trouble(const struct findings *before, const struct findin
 /* A request that a stop holds up needs as long as that stop. */
 static struct limit_hits hits_of_finding(const struct inquest *inquest, const struct suspect *suspect,
                                          const struct run_finding *finding) {
-    struct limit_hits hits = sum_hits(inquest->inquiry->hits, &suspect->hits, time_of_finding(inquest, finding));
-    const struct outage *stop = &inquest->inquiry->cells->periods[finding->period].stop;
+    struct limit_hits hits = sum_hits(inquest->analysis->hits, &suspect->hits, time_of_finding(inquest, finding));
+    const struct outage *stop = &inquest->analysis->cells.periods[finding->period].stop;
     if (hits.kind == HIT_BY_CLIENT && text_is_same(hits.parameter, "deadline") &&
         finding->kind == FINDING_REQUESTS_FAIL && !stop->is_open && stop->length_s * 1e9 > (double)hits.allowed &&
         stop->length_s >= PAUSE_S) {
@@ -286,55 +283,45 @@ static void judge_trial(struct inquest *inquest, const struct suspect *suspect, 
     }
 }
 
-static bool is_within_budget(void *context, const struct run_progress *progress) {
-    const struct inquest *inquest = context;
-    return progress->events <= inquest->events_left;
+struct attempt {
+    struct inquest *inquest;
+    const struct suspect *suspect;
+    int64_t value;
+};
+
+/* It answers whether the limit is still hit, in a run that can be compared. */
+static void read_attempt(const struct run *run, const struct rerun *rerun, void *is_still_hit) {
+    const struct attempt *attempt = rerun->context;
+    if (run_is_whole(run) && count_early_faults(run) <= count_early_faults(attempt->inquest->analysis->run)) {
+        judge_trial(attempt->inquest, attempt->suspect, attempt->value, run->result->findings);
+        *(bool *)is_still_hit =
+            sum_hits(hit_list_of(run), &attempt->suspect->hits, (struct interval){0, SIM_NEVER}).count > 0;
+    }
 }
 
 /* Returns whether a still greater value is worth a run. */
 static bool try_value(struct inquest *inquest, const struct suspect *suspect, int64_t value) {
-    const struct run *own = inquest->inquiry->run;
+    const struct run *own = inquest->analysis->run;
     struct scenario *raised = raise_limit(own->scenario, suspect, &value);
-    if (raised == NULL) {
-        return false;
-    }
     const struct run_finding *excused = findings_find(inquest->findings, FINDING_EXCUSED);
-    const struct run_options options = {.tie_salt = own->options.tie_salt,
-                                        .is_lean = true,
-                                        .is_compared = own->options.is_compared,
-                                        .is_one_of_many = own->options.is_one_of_many,
-                                        .skips_claims = excused == NULL || !may_have_limit(inquest, excused),
-                                        .catches_assertions = true,
-                                        .progress = is_within_budget,
-                                        .progress_context = inquest};
-    struct run_account *account = memory_new(1, sizeof *account);
-    struct run *run = (account_blames_no_fault(inquest->findings) ? account_execute : account_execute_trial)(
-        raised, &options, inquest->inquiry->setting, account);
-    const bool is_whole = !run->was_stopped && !world_is_stopped(run->world);
-    const bool is_fair = is_whole && count_early_faults(run) <= count_early_faults(own);
-    if (is_fair) {
-        judge_trial(inquest, suspect, value, &account->findings);
-    }
-    const bool is_still_hit = sum_hits(hit_list_of(run), &suspect->hits, (struct interval){0, SIM_NEVER}).count > 0;
-    inquest->events_left -= run->events < inquest->events_left ? run->events : inquest->events_left;
-    retrials_spend(own, run->events);
-    run_free(run);
-    crash_about(own->cluster);
-    free(account);
+    const struct evaluation_plan plan = {.setting = &inquest->analysis->setting,
+                                         .control = account_blames_no_fault(inquest->findings) ? CONTROL_IF_AFFORDABLE
+                                                                                               : CONTROL_IF_NEEDED};
+    const struct rerun rerun = {
+        RERUN_SETTING, .scenario = raised,   .needs_claims = excused != nullptr && may_have_limit(inquest, excused),
+        .plan = &plan, .read = read_attempt, .context = &(struct attempt){inquest, suspect, value}};
+    bool is_still_hit = false;
+    const enum rerun_end end = raised != nullptr ? run_again(own, &rerun, &is_still_hit) : RERUN_IMPOSSIBLE;
     scenario_free(raised);
-    return is_fair && is_still_hit && value < suspect->setting.most;
-}
-
-static bool may_go_on(const struct inquest *inquest) {
-    return inquest->events_left >= inquest->inquiry->run->events && range_can_spare(room_for_run()) &&
-           !interrupt_is_asked();
+    inquest->is_refused = end != RERUN_RAN && end != RERUN_IMPOSSIBLE;
+    return is_still_hit && value < suspect->setting.most;
 }
 
 /* The suspects of one kind take turns, so that the one that needs the smallest change is named. */
 static void try_suspects(struct inquest *inquest, enum hit_kind kind) {
     for (int step = 0; step < STEPS; step++) {
         for (struct suspect *it = inquest->suspects; it < inquest->suspects + inquest->count; it++) {
-            if (it->hits.kind == kind && (it->findings & ~inquest->removed) != 0 && may_go_on(inquest)) {
+            if (it->hits.kind == kind && (it->findings & ~inquest->removed) != 0 && !inquest->is_refused) {
                 const bool goes_on = try_value(inquest, it, choose_value(it, step));
                 it->findings = goes_on && (kind == HIT_BY_NODE || it->setting.is_written) ? it->findings : 0;
             }
@@ -342,20 +329,18 @@ static void try_suspects(struct inquest *inquest, enum hit_kind kind) {
     }
 }
 
-void culprits_name(const struct inquiry *inquiry, struct run_account *account) {
-    const struct run *run = inquiry->run;
+void diagnose_limits(const struct run *run) {
+    struct findings *findings = run->result->findings;
     const struct scenario *scenario = run->scenario;
-    assert(account->findings.runs == 1);
-    if (scenario->resolved == NULL || run->player != NULL || run->was_stopped || world_is_stopped(run->world) ||
-        curable_broken_rule(scenario, &account->findings) != NULL) {
+    assert(findings != nullptr);
+    if (scenario->resolved == NULL || run->player != NULL || !run_is_whole(run) ||
+        curable_broken_rule(scenario, findings) != NULL) {
         return;
     }
-    const uint64_t budget = retrials_left(run) / 2; /* the rest is for the report's other causes */
     struct inquest *inquest = memory_new(1, sizeof *inquest);
-    inquest->inquiry = inquiry;
-    inquest->findings = &account->findings;
+    inquest->analysis = run->analysis;
+    inquest->findings = findings;
     inquest->periods = periods_find(scenario);
-    inquest->events_left = budget < MOST_TRIED_EVENTS ? budget : MOST_TRIED_EVENTS;
     list_suspects(inquest);
     try_suspects(inquest, HIT_BY_NODE);
     try_suspects(inquest, HIT_BY_CLIENT);

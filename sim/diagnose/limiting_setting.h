@@ -5,8 +5,8 @@
 
 #include "sim/judge/findings/detectors.h"
 
-/* The findings of the account must have their final levels. */
-void culprits_name(const struct inquiry *inquiry, struct run_account *account);
+/* For an evaluated run. It sets `limit` of its findings. */
+void diagnose_limits(const struct run *run);
 
 /* Whether `after` is the same finding as `before`, with at most half of its value. */
 bool finding_is_halved(const struct run_finding *before, const struct run_finding *after);

@@ -5,4 +5,4 @@ sources = [
 ]
 diagnose_lib = static_library('diagnose', is_tuned ? run_command(join, sources, check: true).stdout().split('\n') : sources,
   c_args: small_args, include_directories: root_includes, dependencies: cjson)
-diagnoses = declare_dependency(link_with: diagnose_lib, dependencies: evaluations)
+diagnoses = declare_dependency(link_with: diagnose_lib, dependencies: [host, exports])

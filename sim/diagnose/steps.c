@@ -171,10 +171,10 @@ static void take_cause(void *context, struct run_step *step) {
 
 static const struct run_check *violation_to_explain(const struct run *run, bool is_expected) {
     const struct run_check *check = run_explained_violation(run);
-    if (check == NULL || (!is_expected && !run_check_is_unexpected(run, check))) {
+    if (check == NULL || (!is_expected && !run_check_is_unexpected(check))) {
         return NULL;
     }
-    for (const struct run_check *it = run->checks; it < run->checks + run->check_count; it++) {
+    for (const struct run_check *it = run->result->checks; it < run->result->checks + run->result->check_count; it++) {
         if (it->result.verdict == VERDICT_VIOLATED && check_is_of_steps(check_find(it->name))) {
             return NULL;
         }

@@ -3,6 +3,7 @@
 #ifndef SIM_DIAGNOSE_STEPS_H
 #define SIM_DIAGNOSE_STEPS_H
 
+#include "sim/judge/result.h"
 #include "sim/run/run.h"
 #include "sim/run/transcript/step.h"
 #include "sim/run/words/phrase.h"

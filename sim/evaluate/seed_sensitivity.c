@@ -1,21 +1,20 @@
 #include "sim/evaluate/seed_sensitivity.h"
 
 #include "sim/analysis/design_facts.h"
+#include "sim/analysis/requests.h"
 #include "sim/base/interrupt.h"
 #include "sim/base/memory.h"
-#include "sim/base/range.h"
-#include "sim/base/room.h"
 #include "sim/check/progress/majority.h"
 #include "sim/evaluate/evaluate.h"
 #include "sim/format/json.h"
-#include "sim/judge/retrial.h"
+#include "sim/judge/rules/rules.h"
+#include "sim/measure/metric_name.h"
 #include "sim/report/fault_words.h"
 #include "sim/run/checks/claimed.h"
 #include "sim/run/crash.h"
 #include "sim/scenario/derive.h"
 
 #include <assert.h>
-#include <inttypes.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -155,7 +154,7 @@ static bool depends_on_leader(const struct run *run) {
         if (!system_is_led(system)) {
             continue;
         }
-        const bool has_election = elects_first_leader(system) || retrial_leader_changes(run, i) > 0;
+        const bool has_election = elects_first_leader(system) || run_leader_changes(run, i) > 0;
         if ((has_election && has_several_places(system)) || may_single_out_leader(scenario, i)) {
             return true;
         }
@@ -170,8 +169,8 @@ static bool is_requirement(const struct expectation *expectation) {
 
 /* A guarantee holds wherever the leader is. Hunts look for the rare seeds that break one. */
 static bool expects_more_than_guarantees(const struct run *run) {
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        const struct expectation *it = run->expectations[i].expectation;
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        const struct expectation *it = run->result->expectations[i].expectation;
         const bool is_open_check = it->kind == EXPECT_CHECK && !claimed_holds(run->scenario, it->subject);
         if (is_requirement(it) && (it->kind == EXPECT_METRIC || it->kind == EXPECT_PACELC || is_open_check)) {
             return true;
@@ -202,8 +201,9 @@ static bool is_narrow(const struct run_expectation *judged) {
     if (goal->kind != EXPECT_METRIC || !judged->has_value || !is_requirement(goal)) {
         return false;
     }
-    const char *last_dot = strrchr(goal->subject, '.');
-    const double factor = last_dot != NULL && text_has_word("p99 p999 max longest", last_dot + 1) ? 3 : 2;
+    const bool is_tail =
+        (metric_name_of(goal->subject).last & (METRIC_P99 | METRIC_P999 | METRIC_MAX | METRIC_LONGEST)) != 0;
+    const double factor = is_tail ? 3 : 2;
     if (metric_unit(goal->subject) == UNIT_SHARE && metric_more_is_better(goal->subject)) {
         const double failed = 1 - judged->value;
         return failed > 0 && room_to_bounds(goal, 1 - factor * failed, 1 - failed / 2) <= 0;
@@ -220,8 +220,8 @@ static bool is_safe(const struct margin *margin, const struct expectation *goal,
 }
 
 static bool has_open_margin(const struct run *run, const struct margin *margins, uint64_t seeds) {
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        if (margins[i].is_narrow && !is_safe(&margins[i], run->expectations[i].expectation, seeds)) {
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        if (margins[i].is_narrow && !is_safe(&margins[i], run->result->expectations[i].expectation, seeds)) {
             return true;
         }
     }
@@ -229,8 +229,8 @@ static bool has_open_margin(const struct run *run, const struct margin *margins,
 }
 
 static void note_values(const struct run *run, struct margin *margins) {
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        const struct run_expectation *judged = &run->expectations[i];
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        const struct run_expectation *judged = &run->result->expectations[i];
         margins[i].is_narrow = margins[i].is_narrow || is_narrow(judged);
         if (judged->has_value) {
             margins[i].least = fmin(margins[i].least, judged->value);
@@ -252,78 +252,52 @@ bool luck_may_be_tried(const struct scenario *scenario) {
     return !states_seed;
 }
 
-/* The claims and the account take most of the time of a run, so it has only what its expectations need. An
- * interrupted run is not judged. */
-static struct run *run_for_expectations(const struct scenario *scenario, const struct run_options *own) {
-    const struct run_options options = {.tie_salt = own->tie_salt,
-                                        .linear_steps = own->linear_steps,
-                                        .is_lean = true,
-                                        .is_one_of_many = true,
-                                        .skips_claims = true,
-                                        .catches_assertions = true};
-    const bool needs_account = account_judges_limits(scenario) || scenario->denied.count > 0;
-    struct run_account *account = needs_account ? memory_new(1, sizeof *account) : NULL;
-    struct accountant *accountant = NULL;
-    struct run *run = needs_account ? account_prepare(scenario, &options, NULL, account, &accountant)
-                                    : run_prepare(scenario, &options);
-    run_until(run, scenario->duration);
-    if (!run->was_stopped) {
-        run_conclude(run);
-    }
-    if (needs_account && run->was_stopped) {
-        account_abandon(accountant);
-    } else if (needs_account) {
-        account_finish(accountant, NULL);
-    }
-    free(account);
-    return run;
-}
-
 struct attempts {
     const struct run *own;
     void (*announce)(void *context, const struct scenario *scenario);
     void *context;
     struct margin *margins;
-    uint64_t spent; /* events */
 };
 
-/* VERDICT_INCONCLUSIVE: it is beyond the budget, or was interrupted. */
-static enum verdict try_seed(struct attempts *attempts, uint64_t seed) {
+static void read_seed(const struct run *other, const struct rerun *rerun, void *is_violated) {
+    const struct attempts *attempts = rerun->context;
+    assert(other->result->expectation_count == attempts->own->result->expectation_count);
+    *(bool *)is_violated = result_verdict(other->result) == VERDICT_VIOLATED;
+    note_values(other, attempts->margins);
+}
+
+/* VERDICT_INCONCLUSIVE: the planner refuses. The findings take much of a run's time, so it has them only if its
+ * expectations need them. */
+static enum verdict try_seed(const struct attempts *attempts, uint64_t seed) {
     const struct run *own = attempts->own;
-    const uint64_t budget = retrials_budget(own) / 2; /* a verdict must not depend on what explanations have spent */
-    if (attempts->spent + own->events > budget || !range_can_spare(room_for_run()) || interrupt_is_asked()) {
-        return VERDICT_INCONCLUSIVE;
-    }
     struct scenario next = *own->scenario;
     next.seed = seed;
-    if (attempts->announce != NULL) {
+    if (attempts->announce != nullptr) {
         attempts->announce(attempts->context, &next);
     }
-    struct run *other = run_for_expectations(&next, &own->options);
-    enum verdict verdict = VERDICT_INCONCLUSIVE;
-    if (!other->was_stopped && !interrupt_is_asked()) {
-        assert(other->expectation_count == own->expectation_count);
-        verdict = other->verdict == VERDICT_VIOLATED ? VERDICT_VIOLATED : VERDICT_HOLDS;
-        note_values(other, attempts->margins);
+    const struct evaluation_plan plan = {.skips_findings = !rules_need_analysis(&next) && next.denied.count == 0};
+    const struct rerun rerun = {RERUN_OTHER_SEED, .later_seed = seed - own->seed, .plan = &plan, .read = read_seed,
+                                .context = attempts};
+    bool is_violated = false;
+    if (run_again(own, &rerun, &is_violated) != RERUN_RAN) {
+        return VERDICT_INCONCLUSIVE;
     }
-    attempts->spent += other->events;
-    run_free(other);
-    return verdict;
+    return is_violated ? VERDICT_VIOLATED : VERDICT_HOLDS;
 }
 
 struct luck luck_try(const struct run *run, void (*announce)(void *context, const struct scenario *scenario),
                      void *context) {
     struct luck luck = {run->seed, run->seed, false};
-    if (run->verdict != VERDICT_HOLDS || !luck_may_be_tried(run->scenario)) {
+    if (result_verdict(run->result) != VERDICT_HOLDS || !luck_may_be_tried(run->scenario)) {
         return luck;
     }
     const bool needs_all = depends_on_leader(run) && expects_more_than_guarantees(run);
-    struct margin *margins = memory_new(run->expectation_count, sizeof *margins);
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
+    struct margin *margins = memory_new(run->result->expectation_count, sizeof *margins);
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
         margins[i] = (struct margin){.least = (double)INFINITY, .most = -(double)INFINITY};
     }
     note_values(run, margins);
-    struct attempts attempts = {run, announce, context, margins, 0};
+    struct attempts attempts = {run, announce, context, margins};
     const struct luck_seeds others =
         needs_all ? luck_find_other_leaders(run->scenario, run->seed, 1) : (struct luck_seeds){.count = 0};
     uint32_t held = 0; /* of these, which come first */
@@ -345,17 +319,4 @@ struct luck luck_try(const struct run *run, void (*announce)(void *context, cons
     crash_about(run->cluster);
     free(margins);
     return luck;
-}
-
-struct phrase luck_words(const struct luck *luck) {
-    assert(!luck->has_failed || luck->last_seed != luck->first_seed);
-    if (luck->last_seed == luck->first_seed) {
-        return (struct phrase){""};
-    }
-    if (!luck->has_failed) {
-        return phrase_of("repeated with seeds %" PRIu64 " to %" PRIu64 ": no expectation fails", luck->first_seed,
-                         luck->last_seed);
-    }
-    return phrase_of("seed %" PRIu64 " holds, but only by luck: seed %" PRIu64 " fails", luck->first_seed,
-                     luck->last_seed);
 }

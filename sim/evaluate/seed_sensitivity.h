@@ -1,10 +1,9 @@
 /* Whether a run has met its expectations only by luck. If the leader's place or a narrow margin could turn one of them,
- * the next seeds are tried, within the budget of retrial.h. This leaves the verdict of the run's own seed alone. */
+ * the next seeds are tried, within the planner's budget. This leaves the verdict of the run's own seed alone. */
 #ifndef SIM_EVALUATE_SEED_SENSITIVITY_H
 #define SIM_EVALUATE_SEED_SENSITIVITY_H
 
 #include "sim/run/run.h"
-#include "sim/run/words/phrase.h"
 
 enum { LUCK_MOST_SEEDS = 20 };
 
@@ -28,12 +27,9 @@ struct luck_seeds luck_find_other_leaders(const struct scenario *scenario, uint6
 /* False: it runs once, because it states its seed, has a script or a program, or expects nothing. */
 bool luck_may_be_tried(const struct scenario *scenario);
 
-/* `run` must have its account. Nothing is tried unless it holds. `announce` gets the scenario before each further run,
+/* `run` must be evaluated. Nothing is tried unless it holds. `announce` gets the scenario before each further run,
  * and may be NULL. */
 struct luck luck_try(const struct run *run, void (*announce)(void *context, const struct scenario *scenario),
                      void *context);
-
-/* "seed 1 holds, but only by luck: seed 2 fails"; "": only one seed has run. */
-struct phrase luck_words(const struct luck *luck);
 
 #endif

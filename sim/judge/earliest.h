@@ -2,7 +2,7 @@
 #ifndef SIM_JUDGE_EARLIEST_H
 #define SIM_JUDGE_EARLIEST_H
 
-#include "sim/run/run.h"
+#include "sim/judge/result.h"
 
 /* `check` is violated. The result has its counts. */
 struct check_result earliest_example(const struct run *run, const struct run_check *check);

@@ -1,8 +1,10 @@
 /* Collects the evidence for a run's PACELC label. */
 #include "sim/judge/pacelc.h"
 
+#include "sim/analysis/requests.h"
 #include "sim/analysis/weak_reads.h"
 #include "sim/check/data/timelines.h"
+#include "sim/judge/rules/rules.h"
 #include "sim/load/judged.h"
 #include "sim/measure/time/interval.h"
 #include "sim/run/checks/claimed.h"
@@ -18,31 +20,7 @@ static const uint64_t level_steps = UINT64_C(20) * 1000 * 1000;
 
 const char *const pacelc_windows[] = {"partition", "healing", "connected", WINDOW_NORMAL, NULL};
 
-uint32_t pacelc_system(const struct run *run, uint32_t index) {
-    const struct scenario *scenario = run->scenario;
-    for (uint32_t w = 0; w < scenario->workload_count; w++) {
-        bool is_first = true;
-        for (uint32_t before = 0; before < w; before++) {
-            is_first = is_first && scenario->workloads[before].target != scenario->workloads[w].target;
-        }
-        if (is_first && index-- == 0) {
-            return scenario->workloads[w].target;
-        }
-    }
-    return UINT32_MAX;
-}
-
 /* ---- Evidence ---- */
-
-bool pacelc_has_partition(const struct run *run) {
-    for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
-        const struct fault_occurrence *occurrence = cluster_occurrence(run->cluster, i);
-        if (fault_harms(run->scenario->faults[occurrence->fault].kind, HARM_PARTITION)) {
-            return true;
-        }
-    }
-    return false;
-}
 
 static uint64_t count_stopped(const struct run *run, uint32_t system) {
     uint64_t stopped = 0;
@@ -56,7 +34,7 @@ static uint64_t count_stopped(const struct run *run, uint32_t system) {
 
 static bool has_stayed_linearizable(const struct run *run) {
     bool holds = false;
-    for (const struct run_check *it = run->checks; it < run->checks + run->check_count; it++) {
+    for (const struct run_check *it = run->result->checks; it < run->result->checks + run->result->check_count; it++) {
         if (strcmp(it->name, "linearizable") == 0 && it->result.verdict != VERDICT_HOLDS) {
             return false;
         }
@@ -104,8 +82,8 @@ static void see_stale(const struct run *run, struct pacelc *pacelc, struct pacel
 
 /* Whether the run's check has found one linearizable history that includes all these workloads, and no other. */
 static bool is_found_linearizable(const struct run *run, const bool *workloads) {
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        const struct run_check *check = &run->checks[i];
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        const struct run_check *check = &run->result->checks[i];
         if (strcmp(check->name, "linearizable") != 0 || check->about != NULL || check->workload == UINT16_MAX ||
             check->result.verdict != VERDICT_HOLDS) {
             continue;
@@ -255,7 +233,7 @@ static void see_partitions(const struct run *run, struct pacelc *pacelc) {
     see_consistency(run, pacelc);
 }
 
-static struct pacelc *make(struct run *run, uint32_t system) {
+static struct pacelc *make(const struct run *run, uint32_t system) {
     struct pacelc *pacelc = arena_alloc(world_state(run->world), sizeof *pacelc);
     *pacelc = (struct pacelc){.system = system, .worst = {.side = UINT32_MAX}};
     for (int w = 0; w < PACELC_WINDOW_COUNT; w++) {
@@ -270,54 +248,55 @@ static struct pacelc *make(struct run *run, uint32_t system) {
         .available_at = run->scenario->pacelc_available,
         .runs = 1,
         .claiming_runs = is_claimed(run, system),
-        .lax_runs = lax_allows_stale_reads(run, system),
+        .weak_read_runs = weak_reads_reach(run, system),
         .led_runs = run->scenario->systems[system].model->has_leader,
         .reads = pacelc->windows[PACELC_NORMAL].reads,
         .stale_reads = pacelc->windows[PACELC_NORMAL].stale_reads,
         .missed = normal.missed,
         .chances = normal.chances,
     };
-    if (pacelc_has_partition(run)) {
+    if (run_has_partition(run)) {
         see_partitions(run, pacelc);
     }
     pacelc->verdict = pacelc_judge(&pacelc->evidence);
     return pacelc;
 }
 
-const struct pacelc *pacelc_of_run(struct run *run, uint32_t system) {
-    if (run->pacelc == NULL) {
-        run->pacelc = arena_alloc(world_state(run->world), run->scenario->system_count * sizeof *run->pacelc);
+const struct pacelc *pacelc_of_run(const struct run *run, uint32_t system) {
+    if (run->result->pacelc == NULL) {
+        run->result->pacelc =
+            arena_alloc(world_state(run->world), run->scenario->system_count * sizeof *run->result->pacelc);
     }
-    if (run->pacelc[system] == NULL) {
-        run->pacelc[system] = make(run, system);
+    if (run->result->pacelc[system] == NULL) {
+        run->result->pacelc[system] = make(run, system);
     }
-    return run->pacelc[system];
+    return run->result->pacelc[system];
 }
 
-const struct pacelc *pacelc_with_levels(struct run *run, uint32_t system) {
+const struct pacelc *pacelc_with_levels(const struct run *run, uint32_t system) {
     const bool is_new = !pacelc_of_run(run, system)->has_levels;
-    if (is_new && (pacelc_has_partition(run) || is_asked(run) || load_judged(run->load)->count <= SHORT_HISTORY)) {
-        judge_levels(run, run->pacelc[system]);
-        run->pacelc[system]->has_levels = true;
+    if (is_new && (run_has_partition(run) || is_asked(run) || load_judged(run->load)->count <= SHORT_HISTORY)) {
+        judge_levels(run, run->result->pacelc[system]);
+        run->result->pacelc[system]->has_levels = true;
     }
-    return run->pacelc[system];
+    return run->result->pacelc[system];
 }
 
-enum verdict pacelc_judge_expectation(struct run *run, const char *label, char *detail, size_t size) {
-    uint32_t system = pacelc_system(run, 0);
+struct run_expectation pacelc_judge_expectation(const struct run *run, struct run_expectation row) {
+    const char *label = row.expectation->subject;
+    const uint32_t system = run_called_system(run, 0);
     if (system == UINT32_MAX) {
-        snprintf(detail, size, "there are no clients");
-        return VERDICT_INCONCLUSIVE;
+        return row_inconclusive(row, (struct reason){.code = REASON_NO_CLIENTS});
     }
     const struct pacelc_verdict *verdict = &pacelc_of_run(run, system)->verdict;
     bool is_open;
     if (pacelc_has_label(verdict, label, &is_open)) {
-        return VERDICT_HOLDS;
+        return row;
     }
     /* If one half of the label is undecided, the other half can still refute the expectation. */
-    bool tells_partition = label[0] == 'P' && label[1] != verdict->label[1] &&
-                           (is_open || verdict->partition != PACELC_PARTITION_UNDECIDED);
-    snprintf(detail, size, "%s, since %s", verdict->label,
-             tells_partition ? verdict->partition_why : verdict->else_why);
-    return is_open ? VERDICT_INCONCLUSIVE : VERDICT_VIOLATED;
+    const bool tells_partition = label[0] == 'P' && label[1] != verdict->label[1] &&
+                                 (is_open || verdict->partition != PACELC_PARTITION_UNDECIDED);
+    const struct reason other = {
+        REASON_OTHER_LABEL, .names = {verdict->label, tells_partition ? verdict->partition_why : verdict->else_why}};
+    return is_open ? row_inconclusive(row, other) : row_violated(row, other);
 }

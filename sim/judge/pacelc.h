@@ -2,9 +2,9 @@
 #ifndef SIM_JUDGE_PACELC_H
 #define SIM_JUDGE_PACELC_H
 
+#include "sim/analysis/requests.h"
 #include "sim/check/consistency/pacelc.h"
-#include "sim/format/json_write.h"
-#include "sim/run/run.h"
+#include "sim/judge/result.h"
 
 enum { PACELC_PARTITION, PACELC_HEALING, PACELC_CONNECTED, PACELC_NORMAL, PACELC_WINDOW_COUNT };
 extern const char *const pacelc_windows[]; /* their names; ends with NULL */
@@ -26,29 +26,13 @@ struct pacelc {
     bool has_levels;
 };
 
-/* Whether a partition took place. Ask this first if only such runs matter: judging the levels can take seconds. */
-bool pacelc_has_partition(const struct run *run);
-
 /* The evidence and label of a system that clients call; computed at the first request. */
-const struct pacelc *pacelc_of_run(struct run *run, uint32_t system);
+const struct pacelc *pacelc_of_run(const struct run *run, uint32_t system);
 /* The same with the consistency levels of its windows, which the label does not need. They are judged when a partition
  * took place, when an expectation is about them, or when the history is short. */
-const struct pacelc *pacelc_with_levels(struct run *run, uint32_t system);
-
-/* Returns system number `index` among those that clients call, or UINT32_MAX if there are no more. The first system's
- * label is the run's label. */
-uint32_t pacelc_system(const struct run *run, uint32_t index);
+const struct pacelc *pacelc_with_levels(const struct run *run, uint32_t system);
 
 /* Judges an expected label against the label of the first system. */
-enum verdict pacelc_judge_expectation(struct run *run, const char *label, char *detail, size_t size);
-
-/* Writes the members from "label" to "evidence". */
-void pacelc_put_label(const struct pacelc_evidence *evidence, struct json_writer *json);
-/* Evidence as a JSON object. Reading returns false if the text is not one. */
-void pacelc_put_evidence(const struct pacelc_evidence *evidence, const char *key, struct json_writer *json);
-bool pacelc_read_evidence(const char *text, struct pacelc_evidence *evidence);
-
-/* Adds the member "pacelc" of a summary. */
-void pacelc_json(struct run *run, struct json_writer *json);
+struct run_expectation pacelc_judge_expectation(const struct run *run, struct run_expectation row);
 
 #endif

@@ -1,9 +1,9 @@
 #include "sim/judge/residency.h"
 
 #include "sim/base/memory.h"
+#include "sim/judge/rules/rules.h"
 #include "sim/scenario/places/regions.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 
 enum { SAMPLED_KEYS = 1024 };
@@ -44,39 +44,32 @@ static void mark_systems(const struct run *run, const struct workload_config *wo
     free(reached);
 }
 
-void residency_judge(const struct run *run, struct run_expectation *judged) {
+struct run_expectation residency_judge(const struct run *run, struct run_expectation row) {
     const struct scenario *scenario = run->scenario;
     const struct network_config *network = &scenario->network;
     bool *stores = memory_new(scenario->system_count, sizeof *stores);
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
-        mark_systems(run, &scenario->workloads[i], &judged->expectation->scope, stores);
+        mark_systems(run, &scenario->workloads[i], &row.expectation->scope, stores);
     }
     bool *is_named = memory_new(network->region_count, sizeof *is_named), has_allowed = false;
-    uint32_t *others = memory_new(network->region_count, sizeof *others), count = 0;
+    const char **others = arena_alloc(world_state(run->world), (network->region_count + 1) * sizeof *others);
+    uint32_t count = 0;
     for (const struct system_config *it = scenario->systems; it < scenario->systems + scenario->system_count; it++) {
         for (uint32_t node = 0; stores[it - scenario->systems] && node < it->nodes - it->client_nodes; node++) {
             const uint32_t region = network_region_of(network, it->regions[node]);
-            const bool is_allowed = judged->expectation->allowed_places[it->regions[node]];
+            const bool is_allowed = row.expectation->allowed_places[it->regions[node]];
             has_allowed |= is_allowed;
             if (!is_allowed && !is_named[region]) {
                 is_named[region] = true;
-                others[count++] = region;
+                others[count++] = region_place(network, region);
             }
         }
     }
-    struct text words = {0};
-    text_add(&words, "%s", count == 0 ? (has_allowed ? "" : "stored by no node") : has_allowed ? "also " : "");
-    for (uint32_t i = 0; i < count; i++) {
-        text_add(&words, "%s%s",
-                 i == 0          ? "stored in "
-                 : i + 1 < count ? ", "
-                                 : " and ",
-                 region_place(network, others[i]));
-    }
-    judged->verdict = count > 0 ? VERDICT_VIOLATED : has_allowed ? VERDICT_HOLDS : VERDICT_INCONCLUSIVE;
-    snprintf(judged->detail, sizeof judged->detail, "%s", words.length > 0 ? words.bytes : "");
-    text_free(&words);
-    free(others);
     free(is_named);
     free(stores);
+    if (count > 0) {
+        return row_violated(row, (struct reason){has_allowed ? REASON_ALSO_STORED_ELSEWHERE : REASON_STORED_ELSEWHERE,
+                                                 .places = others});
+    }
+    return has_allowed ? row : row_inconclusive(row, (struct reason){.code = REASON_STORED_NOWHERE});
 }

@@ -2,9 +2,8 @@
 #ifndef SIM_JUDGE_RESIDENCY_H
 #define SIM_JUDGE_RESIDENCY_H
 
-#include "sim/run/run.h"
+#include "sim/judge/result.h"
 
-/* The detail of a violation names the other places: "also stored in Virginia and Tokyo". */
-void residency_judge(const struct run *run, struct run_expectation *judged);
+struct run_expectation residency_judge(const struct run *run, struct run_expectation row);
 
 #endif

@@ -1,5 +1,6 @@
 #include "sim/report/answer.h"
 
+#include "sim/judge/result.h"
 #include "sim/measure/metric.h"
 #include "sim/scenario/figure.h"
 #include "sim/scenario/results.h"

@@ -1,6 +1,7 @@
 #include "sim/report/check_scope.h"
 
 #include "sim/check/checks.h"
+#include "sim/report/reasons.h"
 #include "sim/scenario/read/load/usual_feed.h"
 
 #include <string.h>
@@ -33,8 +34,8 @@ bool check_scope_is_incidental(const struct run *run, const struct run_check *ch
 }
 
 static bool has_held_check(const struct run *run, uint32_t system) {
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        const struct run_check *it = &run->checks[i];
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        const struct run_check *it = &run->result->checks[i];
         if (it->result.verdict == VERDICT_HOLDS && is_about(run, it, system) && !check_scope_is_incidental(run, it)) {
             return true;
         }
@@ -61,11 +62,15 @@ void check_scope_add_systems(const struct run *run, struct text *out) {
     }
 }
 
+static bool has_same_reason(const struct unchecked_claim *one, const struct unchecked_claim *other) {
+    return text_is_same(reason_words(&one->reason).text, reason_words(&other->reason).text);
+}
+
 /* Whether an earlier claim has the same reason, and with `by_name` also the same name. */
 static bool repeats(const struct run *run, uint32_t index, bool by_name) {
-    const struct unchecked_claim *own = &run->unchecked[index];
-    for (const struct unchecked_claim *it = run->unchecked; it < own; it++) {
-        if (text_is_same(it->why, own->why) && (!by_name || text_is_same(it->name, own->name))) {
+    const struct unchecked_claim *own = &run->result->unchecked[index];
+    for (const struct unchecked_claim *it = run->result->unchecked; it < own; it++) {
+        if (has_same_reason(it, own) && (!by_name || text_is_same(it->name, own->name))) {
             return true;
         }
     }
@@ -74,29 +79,29 @@ static bool repeats(const struct run *run, uint32_t index, bool by_name) {
 
 static void add_claims(const struct run *run, bool are_excused, struct text *out) {
     const char *joint = "";
-    for (uint32_t i = 0; i < run->unchecked_count; i++) {
-        if (run->unchecked[i].is_excused != are_excused || repeats(run, i, false)) {
+    for (uint32_t i = 0; i < run->result->unchecked_count; i++) {
+        if (run->result->unchecked[i].is_excused != are_excused || repeats(run, i, false)) {
             continue;
         }
-        text_add(out, "%s%s", joint, run->unchecked[i].name);
-        for (uint32_t k = i + 1; k < run->unchecked_count; k++) {
-            if (text_is_same(run->unchecked[k].why, run->unchecked[i].why) && !repeats(run, k, true)) {
-                text_add(out, ", %s", run->unchecked[k].name);
+        text_add(out, "%s%s", joint, run->result->unchecked[i].name);
+        for (uint32_t k = i + 1; k < run->result->unchecked_count; k++) {
+            if (has_same_reason(&run->result->unchecked[k], &run->result->unchecked[i]) && !repeats(run, k, true)) {
+                text_add(out, ", %s", run->result->unchecked[k].name);
             }
         }
-        text_add(out, " (%s)", run->unchecked[i].why);
+        text_add(out, " (%s)", reason_words(&run->result->unchecked[i].reason).text);
         joint = "; ";
     }
 }
 
 bool check_scope_is_violated(const struct unchecked_claim *claim) {
-    return strncmp(claim->why, "violated", strlen("violated")) == 0;
+    return claim->is_excused || claim->reason.code == REASON_VIOLATED_BEYOND_CLAIM;
 }
 
 uint32_t check_scope_count_excused(const struct run *run) {
     uint32_t count = 0;
-    for (uint32_t i = 0; i < run->unchecked_count; i++) {
-        count += run->unchecked[i].is_excused;
+    for (uint32_t i = 0; i < run->result->unchecked_count; i++) {
+        count += run->result->unchecked[i].is_excused;
     }
     return count;
 }

@@ -2,6 +2,7 @@
 #ifndef SIM_REPORT_CHECK_SCOPE_H
 #define SIM_REPORT_CHECK_SCOPE_H
 
+#include "sim/judge/result.h"
 #include "sim/run/run.h"
 
 /* "about queue, not feed": the systems about which a check holds, and the other systems that clients call.
@@ -13,7 +14,7 @@ bool check_scope_is_incidental(const struct run *run, const struct run_check *ch
 
 bool check_scope_is_violated(const struct unchecked_claim *claim); /* with an excuse, or after its claim has ended */
 
-/* The entries of run->unchecked that are violated, but have an excuse. */
+/* The entries of run->result->unchecked that are violated, but have an excuse. */
 uint32_t check_scope_count_excused(const struct run *run);
 void check_scope_add_excused(const struct run *run, struct text *out); /* "linearizable (violated, but ...)" */
 

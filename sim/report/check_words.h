@@ -2,6 +2,7 @@
 #ifndef SIM_REPORT_CHECK_WORDS_H
 #define SIM_REPORT_CHECK_WORDS_H
 
+#include "sim/judge/result.h"
 #include "sim/run/run.h"
 #include "sim/run/words/phrase.h"
 

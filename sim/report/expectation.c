@@ -1,7 +1,7 @@
 #include "sim/report/expectation.h"
 
-#include "sim/judge/loss_limits.h"
 #include "sim/measure/metric.h"
+#include "sim/report/reasons.h"
 #include "sim/run/words/phrase.h"
 
 #include <stdio.h>
@@ -173,7 +173,7 @@ void expectation_name(const struct expectation *expectation, struct text *out) {
 void expectation_result(const struct run_expectation *judged, struct text *out) {
     char value[NUMBER_BYTES];
     if (!judged->has_value) {
-        text_add(out, "%s", judged->detail);
+        text_add(out, "%s", reason_words(&judged->reason).text);
         return;
     }
     if (is_close(judged)) {
@@ -183,15 +183,15 @@ void expectation_result(const struct run_expectation *judged, struct text *out) 
     }
     bool is_per_million = judged->value > 0 && metric_is_per_million(judged->expectation->subject);
     text_add(out, "%s%s", value, is_per_million ? " per million" : "");
-    if (judged->verdict != VERDICT_HOLDS && judged->detail[0] != '\0' && !judged->expectation->is_effect) {
-        const bool is_clause = loss_limits_is_rto(judged->expectation) || loss_limits_is_rpo(judged->expectation);
-        text_add(out, is_clause ? "; %s" : " is %s", judged->detail);
+    if (judged->verdict != VERDICT_HOLDS && judged->reason.code != REASON_NONE && !judged->expectation->is_effect) {
+        const bool is_clause = expectation_is_rto(judged->expectation) || expectation_is_rpo(judged->expectation);
+        text_add(out, is_clause ? "; %s" : " is %s", reason_words(&judged->reason).text);
     }
 }
 
 void expectation_outcome(const struct run_expectation *judged, struct text *out) {
     add_words(judged->expectation, judged, out);
-    if (judged->has_value || judged->detail[0] != '\0') {
+    if (judged->has_value || judged->reason.code != REASON_NONE) {
         text_add(out, ": ");
         expectation_result(judged, out);
     }

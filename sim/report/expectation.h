@@ -2,6 +2,7 @@
 #ifndef SIM_REPORT_EXPECTATION_H
 #define SIM_REPORT_EXPECTATION_H
 
+#include "sim/judge/result.h"
 #include "sim/run/run.h"
 
 /* "write.availability in cut at least 90%" */

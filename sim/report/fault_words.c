@@ -1,5 +1,6 @@
 #include "sim/report/fault_words.h"
 
+#include "sim/analysis/requests.h"
 #include "sim/machine/disk/long_boot.h"
 #include "sim/report/link_words.h"
 #include "sim/run/words/names.h"
@@ -18,10 +19,6 @@ struct phrase node_words(const struct run *run, node_id node) {
         return phrase_of("%s", system->name);
     }
     return names_node(run->scenario, node);
-}
-
-bool system_is_led(const struct system_config *system) {
-    return system->model->has_leader && !system->model->has_offsets && system->nodes > 1;
 }
 
 bool system_needs_leader(const struct run *run, uint32_t system) {
@@ -45,21 +42,6 @@ bool system_needs_leader(const struct run *run, uint32_t system) {
         }
     }
     return true;
-}
-
-node_id leader_at(const struct run *run, uint32_t system, sim_time at) {
-    const struct leadership *highest = NULL;
-    if (!system_is_led(&run->scenario->systems[system])) {
-        return NODE_NONE;
-    }
-    for (uint32_t i = 0; i < measures_leadership_count(run->measures); i++) {
-        const struct leadership *it = measures_leadership(run->measures, i);
-        if (it->from <= at && (at < it->until || it->until >= run->ended) &&
-            cluster_system_of(run->cluster, it->leader) == system && (highest == NULL || it->term >= highest->term)) {
-            highest = it;
-        }
-    }
-    return highest != NULL ? highest->leader : NODE_NONE;
 }
 
 /* NULL: the fault names anything but one region. */

@@ -2,6 +2,7 @@
 #ifndef SIM_REPORT_FAULT_WORDS_H
 #define SIM_REPORT_FAULT_WORDS_H
 
+#include "sim/analysis/requests.h"
 #include "sim/run/run.h"
 #include "sim/run/words/phrase.h"
 
@@ -25,12 +26,8 @@ bool fault_does(const struct run *run, const struct fault_occurrence *occurrence
 enum { SPARES_FROM_CLIENTS = 1, SPARES_TO_CLIENTS = 2 };
 uint32_t fault_spared_messages(const struct fault_config *fault);
 
-/* Whether one of several nodes leads the whole system. In a log, each partition has a leader of its own. */
-bool system_is_led(const struct system_config *system);
 /* The same, unless the whole run had no leader and writes succeeded all the same, as in single-decree Paxos. */
 bool system_needs_leader(const struct run *run, uint32_t system);
-/* The node that leads the system at this time, in the highest term; NODE_NONE: none. */
-node_id leader_at(const struct run *run, uint32_t system, sim_time at);
 /* A parameter of the system's model that is a time; 0: it has none of this name. */
 sim_time system_time_parameter(const struct system_config *system, const char *name);
 

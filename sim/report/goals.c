@@ -1,11 +1,11 @@
 #include "sim/report/goals.h"
 
 #include "sim/base/memory.h"
-#include "sim/judge/loss_limits.h"
 #include "sim/report/check_words.h"
 #include "sim/report/expectation.h"
 #include "sim/report/metric_words.h"
 #include "sim/report/pacelc_words.h"
+#include "sim/report/reasons.h"
 #include "sim/scenario/places/region_names.h"
 #include "sim/scenario/places/regions.h"
 
@@ -144,9 +144,9 @@ static bool names_check(const struct expectation *goal, const struct run_check *
 }
 
 const struct run_check *goal_violated_check(const struct run *run, const struct expectation *goal) {
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        if (run->checks[i].result.verdict == VERDICT_VIOLATED && names_check(goal, &run->checks[i])) {
-            return &run->checks[i];
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        if (run->result->checks[i].result.verdict == VERDICT_VIOLATED && names_check(goal, &run->result->checks[i])) {
+            return &run->result->checks[i];
         }
     }
     return NULL;
@@ -176,12 +176,12 @@ static struct goal_line line_of(const struct run *run, const struct run_expectat
     if (violated != NULL) {
         reached = check_missed_words(run, violated, goal_text_of_check(run, violated));
     } else if (goal->needs_case || goal->kind == EXPECT_STAY ||
-               (!judged->has_value && (loss_limits_is_rto(goal) || loss_limits_is_rpo(goal)))) {
-        reached = phrase_of("%s", judged->detail);
+               (!judged->has_value && (expectation_is_rto(goal) || expectation_is_rpo(goal)))) {
+        reached = reason_words(&judged->reason);
     } else if (goal->kind == EXPECT_METRIC && !judged->has_value) {
         reached = phrase_of("nothing to measure");
     } else if (goal->kind == EXPECT_LINES) {
-        reached = phrase_of("%s", judged->detail);
+        reached = reason_words(&judged->reason);
     } else if (judged->verdict == VERDICT_INCONCLUSIVE) {
         reached = phrase_of("this run does not tell");
     }
@@ -194,14 +194,15 @@ static struct goal_line line_of(const struct run *run, const struct run_expectat
 }
 
 struct goal_line *goal_lines(const struct run *run, uint32_t *count) {
-    struct goal_line *lines = memory_new((size_t)run->expectation_count + run->check_count + 1, sizeof *lines);
+    struct goal_line *lines =
+        memory_new((size_t)run->result->expectation_count + run->result->check_count + 1, sizeof *lines);
     *count = 0;
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        lines[(*count)++] = line_of(run, &run->expectations[i]);
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        lines[(*count)++] = line_of(run, &run->result->expectations[i]);
     }
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        const struct run_check *check = &run->checks[i];
-        if (!check->was_asked && run_check_is_unexpected(run, check)) {
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        const struct run_check *check = &run->result->checks[i];
+        if (!check->was_asked && run_check_is_unexpected(check)) {
             lines[(*count)++] = (struct goal_line){
                 .index = UINT32_MAX,
                 .words = phrase_capital(check_met_words(run->scenario, check->name, NULL).text, NULL),

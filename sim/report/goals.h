@@ -3,6 +3,7 @@
 #define SIM_REPORT_GOALS_H
 
 #include "sim/format/json_write.h"
+#include "sim/judge/result.h"
 #include "sim/run/run.h"
 #include "sim/run/words/phrase.h"
 

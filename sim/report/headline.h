@@ -4,6 +4,7 @@
 #define SIM_REPORT_HEADLINE_H
 
 #include "sim/evaluate/evaluate.h"
+#include "sim/report/run_report.h"
 #include "sim/report/sentence.h"
 
 /* `run` and `notes` are as in struct sentence_source. */

@@ -24,6 +24,8 @@ sources = [
   'moved_metrics.c',
   'pacelc_words.c',
   'product_gaps.c',
+  'reasons.c',
+  'run_report.c',
   'sentence.c',
   'simulated.c',
   'story/deed_story.c',
@@ -40,6 +42,7 @@ sources = [
   'summary/summary_pages.c',
   'survival_words.c',
   'system_words.c',
+  'template.c',
 ]
 sources += ext_report
 report_lib = static_library('report', is_tuned ? run_command(join, sources, check: true).stdout().split('\n') : sources,

@@ -2,8 +2,11 @@
 
 #include "sim/machine/operation.h"
 #include "sim/measure/additions.h"
+#include "sim/measure/cut_off.h"
 
 #include <ctype.h>
+#include <math.h>
+#include <stdio.h>
 #include <string.h>
 
 struct parsed {
@@ -186,4 +189,29 @@ const char *metric_value_form(const char *metric) {
                                         [UNIT_RATE] = "a rate such as 500/s",
                                         [UNIT_BYTES] = "a size such as 4KiB"};
     return forms[metric_unit(metric)];
+}
+
+bool metric_print_bounded(char *text, size_t size, const struct measures *measures, const char *metric,
+                          const struct window *window) {
+    const double much_more = 2; /* a few late requests move a quantile a little, which is no news */
+    const struct cut_off cut_off = measures_cut_off(measures, metric, window);
+    const enum unit unit = metric_unit(metric);
+    char best[32], worst[32];
+    metric_print(best, sizeof best, metric, cut_off.best);
+    if (cut_off.failed_share > 0) {
+        snprintf(text, size, "%s fail", phrase_share(cut_off.failed_share).text);
+        return true;
+    }
+    if (unit == UNIT_SHARE && cut_off.is_hidden) {
+        snprintf(text, size, "%s to %s", metric_print(worst, sizeof worst, metric, cut_off.worst), best);
+        return true;
+    }
+    if (unit == UNIT_SECONDS && cut_off.reason != NULL && cut_off.worst > much_more * cut_off.best) {
+        snprintf(text, size, "at least %s", best);
+        return true;
+    }
+    double value;
+    const bool has_value = measures_value(measures, metric, window, &value);
+    metric_print(text, size, metric, has_value ? value : (double)NAN);
+    return has_value;
 }

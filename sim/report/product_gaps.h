@@ -9,7 +9,4 @@
  * "": the system is like no product, or the run has met no further gap. The run may be lean. */
 struct phrase product_gaps_words(const struct run *run, uint32_t system, uint32_t part);
 
-/* Makes each judged expectation inconclusive that holds, but that the harm of such a gap could turn. */
-void product_gaps_doubt(struct run *run);
-
 #endif

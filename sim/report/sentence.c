@@ -1,13 +1,13 @@
 #include "sim/report/sentence.h"
 
 #include "sim/diagnose/blame.h"
-#include "sim/judge/loss_limits.h"
 #include "sim/report/causes/period_cause.h"
 #include "sim/report/causes/trouble.h"
 #include "sim/report/check_words.h"
 #include "sim/report/fault_words.h"
 #include "sim/report/goals.h"
 #include "sim/report/metric_words.h"
+#include "sim/report/reasons.h"
 #include "sim/run/additions.h"
 
 #include <stdlib.h>
@@ -99,7 +99,7 @@ static void explain(struct teller *teller, const struct expectation *goal, struc
 
 static const struct run_check *broken_check(const struct run *run, bool is_expected) {
     const struct run_check *check = run_explained_violation(run);
-    return check != NULL && run_check_is_unexpected(run, check) != is_expected ? check : NULL;
+    return check != NULL && run_check_is_unexpected(check) != is_expected ? check : NULL;
 }
 
 /* A checker that searches the whole history for an order names some example, which need not be the earliest. */
@@ -182,12 +182,13 @@ static void tell_metric(struct teller *teller, const struct run_expectation *jud
     sim_time first_until;
     const bool is_time = strncmp(metric_of_requests(goal->subject), "latency", strlen("latency")) == 0;
     it->is_about_failures = strcmp(metric_of_requests(goal->subject), "availability") == 0;
-    if (loss_limits_is_rto(goal) || loss_limits_is_rpo(goal)) {
-        it->lead = phrase_of("after the loss, %s", judged->detail);
+    if (expectation_is_rto(goal) || expectation_is_rpo(goal)) {
+        it->lead = phrase_of("after the loss, %s", reason_words(&judged->reason).text);
         return;
     }
     if (!judged->has_value) {
-        it->lead = phrase_of("the %s has no value: %s", metric_label_words(goal->subject).text, judged->detail);
+        it->lead = phrase_of("the %s has no value: %s", metric_label_words(goal->subject).text,
+                             reason_words(&judged->reason).text);
         return;
     }
     it->lead = phrase_of("%s%s", metric_result_words(goal, judged->value, goal_reached_words(judged).text).text,
@@ -231,8 +232,8 @@ static void tell_metric(struct teller *teller, const struct run_expectation *jud
 }
 
 static bool tell_missed_metric(struct teller *teller) {
-    for (uint32_t i = 0; i < teller->run->expectation_count; i++) {
-        const struct run_expectation *it = &teller->run->expectations[i];
+    for (uint32_t i = 0; i < teller->run->result->expectation_count; i++) {
+        const struct run_expectation *it = &teller->run->result->expectations[i];
         if (it->expectation->kind == EXPECT_METRIC && goal_is_missed(it)) {
             tell_metric(teller, it);
             teller->sentence.tone = TONE_BAD;
@@ -245,8 +246,8 @@ static bool tell_missed_metric(struct teller *teller) {
 /* ---- What a scenario is meant to show ---- */
 
 static bool tell_effect(struct teller *teller) {
-    for (uint32_t i = 0; i < teller->run->expectation_count; i++) {
-        const struct run_expectation *it = &teller->run->expectations[i];
+    for (uint32_t i = 0; i < teller->run->result->expectation_count; i++) {
+        const struct run_expectation *it = &teller->run->result->expectations[i];
         if (it->expectation->kind == EXPECT_METRIC && !goal_is_wish(it->expectation) && it->has_value && !it->is_gone &&
             it->verdict == VERDICT_HOLDS) {
             tell_metric(teller, it);
@@ -288,8 +289,8 @@ static struct phrase service_words(const struct course *course) {
 static struct phrase goals_met_words(const struct run *run, uint32_t *open) {
     uint32_t wishes = 0;
     *open = 0;
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        const struct run_expectation *judged = &run->expectations[i];
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        const struct run_expectation *judged = &run->result->expectations[i];
         const bool counts = goal_is_wish(judged->expectation) || judged->expectation->kind == EXPECT_CHECK;
         wishes += counts;
         *open += counts && judged->verdict == VERDICT_INCONCLUSIVE;
@@ -316,7 +317,8 @@ static bool is_about_goals(const struct scenario *scenario) {
 void sentence_put_goals_first(const struct run *run, struct sentence *it) {
     uint32_t open;
     const struct phrase met = goals_met_words(run, &open);
-    if (met.text[0] != '\0' && open == 0 && run->verdict == VERDICT_HOLDS && is_about_goals(run->scenario)) {
+    if (met.text[0] != '\0' && open == 0 && result_verdict(run->result) == VERDICT_HOLDS &&
+        is_about_goals(run->scenario)) {
         it->rest = phrase_of(", but %s%s", it->lead.text, it->rest.text);
         it->lead = met;
         it->tone = TONE_PLAIN;
@@ -327,8 +329,9 @@ static void tell_success(const struct run *run, const struct course *course, str
     const uint32_t faults = cluster_occurrence_count(run->cluster);
     uint32_t open;
     it->lead = goals_met_words(run, &open);
-    it->tone = open == 0 && run->verdict == VERDICT_HOLDS && (it->lead.text[0] != '\0' || course->ok > 0) ? TONE_GOOD
-                                                                                                          : TONE_PLAIN;
+    it->tone = open == 0 && result_verdict(run->result) == VERDICT_HOLDS && (it->lead.text[0] != '\0' || course->ok > 0)
+                   ? TONE_GOOD
+                   : TONE_PLAIN;
     it->cause = service_words(course);
     if (faults == 0) {
         it->occasion = occasion_of_load(course);

@@ -3,7 +3,7 @@
 #define SIM_REPORT_SENTENCE_H
 
 #include "sim/format/json_write.h"
-#include "sim/judge/retrial.h"
+#include "sim/judge/result.h"
 #include "sim/report/causes/suspected_cause.h"
 
 enum tone { TONE_PLAIN, TONE_GOOD, TONE_BAD };

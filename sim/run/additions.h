@@ -4,6 +4,7 @@
 
 #include "sim/base/extensions.h"
 #include "sim/format/json_write.h"
+#include "sim/judge/result.h"
 #include "sim/run/run.h"
 #include "sim/run/words/phrase.h"
 

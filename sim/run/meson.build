@@ -1,9 +1,12 @@
 run_sources = [
   'additions.c',
   'branch.c',
+  'checks/assumptions.c',
+  'checks/chosen.c',
   'checks/claim_bound.c',
   'checks/claimed.c',
   'checks/final_invariants.c',
+  'expectation.c',
   'log_watch.c',
   'probes.c',
   'program_log.c',

@@ -1,4 +1,4 @@
-/* One run: a scenario with a seed, from the first event to the verdict. */
+/* One run: the simulation of a scenario with a seed. It has no verdict; sim/evaluate/evaluate.h leads to that. */
 #ifndef SIM_RUN_RUN_H
 #define SIM_RUN_RUN_H
 
@@ -12,38 +12,6 @@
 #include "sim/run/log_watch.h"
 #include "sim/run/probes.h"
 #include "sim/scenario/scenario.h"
-
-struct run_check {
-    const char *name;  /* its name in the table of checks: "linearizable", "election-safety" */
-    const char *label; /* the name, plus its owner if another check has the same name: "linearizable of shop" */
-    const struct check_subject *about; /* for a check of services: what its expectation names; else NULL */
-    const char *about_text;            /* the same in words */
-    const char *assertion;             /* for the check of one: its name; else NULL */
-    uint32_t system;                   /* index of the system, for an invariant; UINT32_MAX means the whole run */
-    uint32_t data;     /* index of the system that holds the data, if several workloads share it; else UINT32_MAX */
-    uint16_t workload; /* for a check of histories, the first workload that shares the data; otherwise UINT16_MAX */
-    bool was_asked;    /* named by an expectation */
-    bool is_claim;     /* judged only because a model claims it */
-    bool violation_expected;
-    bool is_baseless; /* inconclusive because it had no chance to fail: treated as if no expectation named it */
-    struct check_result result;
-};
-
-/* A claim that applies to the run, but that the run cannot decide. It does not affect the verdict. */
-struct unchecked_claim {
-    const char *name, *why;
-    uint32_t system;
-    bool is_excused; /* it is violated, but something outside the model can explain that */
-};
-
-struct run_expectation {
-    const struct expectation *expectation;
-    enum verdict verdict;
-    bool has_value;
-    bool is_gone;     /* the expected effect is gone, but that counts as holding because the scenario was changed */
-    double value;     /* value of a metric, or of touched.total */
-    char detail[256]; /* the result, for readers */
-};
 
 struct run_progress {
     sim_time now, duration;
@@ -75,9 +43,8 @@ struct run_options {
     sim_time series_width; /* of the only series that can be read from a lean run; 0: none */
     bool is_compared;      /* it is a design's run in a comparison, where findings are trade-offs, and no failures */
     bool is_one_of_many;   /* the caller judges "sometimes" expectations over all seeds */
-    bool names_limits;     /* its account may make further runs, to find the limit behind each finding */
-    /* Leaves out what the models claim (claims.h). Only for a caller that shows no verdict of the user's scenario, or
-     * whose scenario names the claims already, as that of a hunt does. */
+    /* Leaves out what the models claim (checks/chosen.h). Only for a caller that shows no verdict of the user's
+     * scenario, or whose scenario names the claims already, as that of a hunt does. */
     bool skips_claims;
     bool judges_laws;      /* all of them, whatever the scenario expects */
     bool leaves_own_seeds; /* the caller judges the checks whose expectations have their own seeds */
@@ -101,21 +68,11 @@ struct run {
     struct load *load;
     struct measures *measures;
     struct states *states;
-    struct run_check *checks;
-    uint32_t check_count, check_capacity;
-    struct unchecked_claim *unchecked;
-    uint32_t unchecked_count;
-    struct run_expectation *expectations;
-    uint32_t expectation_count;
     struct log_watch logs; /* with keep_probes or watches_logs */
     struct probes probes;  /* with keep_samples */
-    /* Overall verdict: violated if an expectation or invariant broke, else inconclusive or holds. */
-    enum verdict verdict;
     uint64_t trace_hash, events;
-    uint64_t *retried_events; /* of its retrials (retrial.h) */
     sim_time ended;
-    bool was_stopped;          /* by the progress function, or an interruption */
-    bool has_outlived_product; /* a node has come back that stays down in its product, so no damage counts */
+    bool was_stopped; /* by the progress function, or an interruption */
     bool was_saved;
     sim_time settled_for; /* how long it continued after `ended`, for the checks of its final state */
     bool is_warm;         /* the warm-up is over, and traffic is counted */
@@ -124,64 +81,50 @@ struct run {
     struct load_config load_config;
     struct measures_config measures_config;
     struct invariants **invariants; /* one per system */
-    struct shared_data data;        /* after the conclusion: which workloads share a history */
-    struct pacelc **pacelc;         /* one per system, by pacelc.h; NULL until requested */
+    struct shared_data data;        /* after run_finish: which workloads share a history */
     struct script_player *player;   /* NULL: the scenario has no script */
     struct run_watcher *watcher;    /* run_until pauses for it; may be NULL */
     struct run_options options;
+    bool is_finished; /* by run_finish_measures */
+
+    /* The evaluation attaches what the later stages need and make. All are NULL in a run that is only replayed. */
+    struct planner *planner;         /* planner.h */
+    struct analysis *analysis;       /* sim/analysis/analysis.h; also NULL in an evaluation without findings */
+    struct run_result *result;       /* sim/judge/result.h */
+    void (*detach)(struct run *run); /* frees them */
 };
-
-/* True if the check is violated and no expectation says that it should be. Checks that break at or after the time of an
- * expected violation count as its consequence: with two leaders, no claim can hold. */
-bool run_check_is_unexpected(const struct run *run, const struct run_check *check);
-/* The check whose violation is the run's failure; NULL if none broke. Expected violations do not count. */
-const struct run_check *run_first_failure(const struct run *run);
-/* The one violation that headlines, stories, pictures and the window explain; NULL: no check is violated. It is a
- * failure if there is one. The earliest wrong step or broken invariant comes first, because it is nearest to the cause.
- */
-const struct run_check *run_explained_violation(const struct run *run);
-
-/* Judges one run by an expectation about a check, a label or a reached state, even if the expectation is about many
- * seeds. */
-enum verdict run_judge_check(struct run *run, const struct expectation *expectation);
 
 /* Returns the window of an expectation about a metric, or NULL if the run has no window of that name. If the
  * expectation gives its own times, the window is built in `own` and `interval`. */
 const struct window *run_expectation_window(const struct run *run, const struct expectation *expectation,
                                             struct window *own, struct interval *interval);
 bool expectation_allows(const struct expectation *expectation, double value); /* the value is within its bounds */
+bool expectation_is_rto(const struct expectation *expectation);               /* it limits loss.rto */
+bool expectation_is_rpo(const struct expectation *expectation);
 
 sim_time run_failover_time(const struct scenario *scenario); /* that of its slowest system */
 sim_time
 run_progress_limit(const struct scenario *scenario); /* the time that the check progress allows for a recovery */
 
-/* The name of the system or workload that a check is about; NULL: the whole run, or the only one. */
-const char *run_check_owner(const struct run *run, const struct run_check *check);
-
-/* An effect is only gone if the unchanged scenario has it. So if a concluded run has such an effect, pass a run of that
- * scenario, or NULL if it is not valid. Where that lacks the effect too, the expectation fails after all. */
-bool run_has_gone_effect(const struct run *run);
-void run_confirm_gone_effects(struct run *run, const struct run *unchanged);
-
-/* Judges the invariants, the scenario's expectations, and the models' claims that apply. */
-struct run *run_execute(const struct scenario *scenario, const struct run_options *options);
 void run_free(struct run *run);
 
-/* Builds a world that is ready to run, with everything that belongs to it. run_execute is run_prepare, run_advance to
- * the end and run_conclude. */
+/* Builds a world that is ready to run, with everything that belongs to it. */
 struct run *run_prepare(const struct scenario *scenario, const struct run_options *options);
 /* Executes events up to and including time `until`, but no more than `most`; returns how many. */
 uint64_t run_advance(struct run *run, sim_time until, uint64_t most);
 /* Executes all events up to `until`, and calls the progress function. */
 void run_until(struct run *run, sim_time until);
 /* If the duration is over, goes on until the user's tests have finished, and the data has settled (settle.h).
- * run_conclude calls it. */
+ * The next two call it. */
 void run_finish_tests(struct run *run);
-void run_conclude(struct run *run);
-/* In place of run_conclude, for a run that is only measured: it judges no check and no expectation. */
+/* Ends a run that is only measured. */
 void run_finish_measures(struct run *run);
+/* Ends a run that will be judged. It also runs the invariants that models have for the end. */
+void run_finish(struct run *run);
 
-/* For a run that will only be measured, and never concluded: saves the time that its invariants take. */
+bool run_is_whole(const struct run *run); /* nothing has stopped it early */
+
+/* For a run that will only be measured, and never judged: saves the time that its invariants take. */
 void run_stop_judging(struct run *run);
 
 /* The invariants judged in this run, as bits 1 << kind. An invariant that few models claim is judged only if an
@@ -194,7 +137,7 @@ bool run_judges_check(const struct run *run, const char *name); /* always, on re
 
 enum operations_needed run_operations_needed(const struct run *run);
 
-/* These save a run before its conclusion, and restore it, even after the conclusion. A restored run continues as if
+/* These save a run before it is finished, and restore it, even after it is judged. A restored run continues as if
  * nothing had happened since, results included. Everything in sim/engine/snapshot.h applies to it. */
 struct snapshot *run_save(struct run *run, const struct snapshot *like);
 void run_restore(struct run *run, const struct snapshot *snapshot);

@@ -1,6 +1,6 @@
 #include "sim/run/settle.h"
 
-#include "sim/judge/claims.h"
+#include "sim/check/checks.h"
 
 static bool has_final_state(const struct scenario *scenario) {
     const struct check *lost = check_find("no-lost-writes"), *convergence = check_find("convergence");
@@ -33,6 +33,11 @@ static sim_time quiet_since(const struct run *run, sim_time limit) {
         since = changed > since ? changed : since;
     }
     return since;
+}
+
+sim_time settle_quiet_time(const struct scenario *scenario) {
+    const sim_time limit = run_progress_limit(scenario);
+    return limit > QUIET_TIME ? limit : QUIET_TIME;
 }
 
 sim_time settle_limit(const struct scenario *scenario) {

@@ -8,7 +8,11 @@
 
 #include "sim/run/run.h"
 
-sim_time settle_limit(const struct scenario *scenario); /* that of its defaults, or more for a slow system */
+#define QUIET_END (3500 * SIM_MILLISECOND) /* the least time without faults at the end of a hunt's runs */
+#define QUIET_TIME (600 * SIM_SECOND)      /* what has not happened after this much more time never will */
+
+sim_time settle_quiet_time(const struct scenario *scenario); /* QUIET_TIME, or more for a very slow system */
+sim_time settle_limit(const struct scenario *scenario);      /* that of its defaults, or more for a slow system */
 
 /* Does nothing unless the run is exactly at its duration, and has data that those checks understand. */
 void settle_run(struct run *run);

@@ -133,19 +133,9 @@ static void measure_table(const struct run *run, struct measured_table *table) {
     choice_setting_add(&table->setting, run->scenario);
     struct table_measuring *measuring = table_begin(run, &table->setting, false, &table->cells);
     table_take_run(measuring, run);
-    if (twin_is_needed(run) && twin_obstacle(run, true) == NULL) {
-        table->twin =
-            run_prepare(run->scenario, &(struct run_options){.tie_salt = run->options.tie_salt, .skips_claims = true});
-        struct twin rest = twin_continue(table->twin, backlogs_new(table->twin),
-                                         requests_begin(table->twin, &table->setting), measuring);
-        if (rest.backlogs != NULL) {
-            requests_end(requests_begin(table->twin, &table->setting), &table->of_twin);
-        } else {
-            run_free(table->twin);
-            crash_about(run->cluster);
-            table->twin = NULL;
-        }
-        twin_free(&rest);
+    table->twin = control_run_replay(run, &table->setting, measuring);
+    if (table->twin != NULL) {
+        requests_end(requests_begin(table->twin, &table->setting), &table->of_twin);
     }
     table_end(measuring, run, &table->own);
 }

@@ -1,5 +1,6 @@
 #include "tests/check/random_registers.h"
 
+#include "sim/judge/result.h"
 #include "tests/check/stored.h"
 
 #include <string.h>

@@ -1,5 +1,6 @@
 /* The YCSB workloads, from the scenario's letter to the operations of a run. */
 #include "models/registry.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/run/run.h"
 
 #include <math.h>
@@ -23,7 +24,7 @@ static const struct history *run_letter(const char *letter) {
     scenario = scenario_parse(text.bytes, text.length, "ycsb.json", &reading, &errors);
     ck_assert_msg(scenario != NULL, "%s", errors.bytes);
     struct run_options options = {0};
-    run = run_execute(scenario, &options);
+    run = evaluate(scenario, &options, &evaluation_of_rows);
     text_free(&text);
     text_free(&errors);
     return load_history(run->load);

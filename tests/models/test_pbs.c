@@ -2,6 +2,7 @@
  * (wars.h): latencies of reads and writes, and how often a read is consistent at an offset from the acknowledgement,
  * for columns of the paper's table 4. Also compares k-staleness of quorums without delays with its closed form. */
 #include "models/registry.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/run/run.h"
 #include "tests/models/wars.h"
 #include "tests/support/amount.h"
@@ -25,7 +26,7 @@ static struct run *run_file(const char *file, const char *const *sets, uint32_t 
     ck_assert_msg(*scenario != NULL, "%s", errors.bytes);
     text_free(&errors);
     struct run_options options = {0};
-    return run_execute(*scenario, &options);
+    return evaluate(*scenario, &options, &evaluation_of_rows);
 }
 
 static double value_of(const struct run *run, const char *metric) {

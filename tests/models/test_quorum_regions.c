@@ -1,6 +1,7 @@
 /* The leaderless store over regions with fixed round trips: which replicas each consistency level waits for, how
  * often a write crosses the ocean, and that distant nodes do not count as down. */
 #include "models/registry.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/run/run.h"
 
 #include <math.h>
@@ -37,7 +38,7 @@ static struct run *run_with(int n, const char *params, const char *faults, struc
     *scenario = scenario_parse(text.bytes, text.length, "test.json", &reading, &errors);
     ck_assert_msg(*scenario != NULL, "%s", errors.bytes);
     struct run_options options = {0};
-    struct run *run = run_execute(*scenario, &options);
+    struct run *run = evaluate(*scenario, &options, &evaluation_of_rows);
     text_free(&text);
     text_free(&errors);
     return run;

@@ -1,6 +1,8 @@
 #include "tests/models/whole_run.h"
 
 #include "models/registry.h"
+#include "sim/evaluate/evaluate.h"
+#include "sim/judge/result.h"
 #include "sim/run/checks/claimed.h"
 #include "sim/run/run.h"
 
@@ -31,7 +33,7 @@ static struct scenario *read_scenario(const char *text, uint64_t seed) {
 
 double whole_run(const char *text, uint64_t seed, const char *metric) {
     struct scenario *scenario = read_scenario(text, seed);
-    struct run *run = run_execute(scenario, &(struct run_options){0});
+    struct run *run = evaluate(scenario, &(struct run_options){0}, &evaluation_of_rows);
     double value = NAN;
     measures_value(run->measures, metric, measures_find_window(run->measures, "all"), &value);
     run_free(run);
@@ -41,10 +43,10 @@ double whole_run(const char *text, uint64_t seed, const char *metric) {
 
 struct check_result whole_run_judged(const char *text, uint64_t seed, const char *check) {
     struct scenario *scenario = read_scenario(text, seed);
-    struct run *run = run_execute(scenario, &(struct run_options){0});
+    struct run *run = evaluate(scenario, &(struct run_options){0}, &evaluation_of_rows);
     struct check_result result = {.verdict = VERDICT_INCONCLUSIVE};
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        result = strcmp(run->checks[i].name, check) == 0 ? run->checks[i].result : result;
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        result = strcmp(run->result->checks[i].name, check) == 0 ? run->result->checks[i].result : result;
     }
     run_free(run);
     scenario_free(scenario);

@@ -1,5 +1,7 @@
 /* Verdicts on whole systems: some must be reported, some must not, and some cannot be decided. */
 #include "sim/base/extensions.h"
+#include "sim/evaluate/evaluate.h"
+#include "sim/judge/result.h"
 #include "sim/run/run.h"
 #include "tests/runs/toy.h"
 
@@ -13,7 +15,7 @@ static struct run *run;
 static void execute(const char *text) {
     struct run_options options = {0};
     scenario = scenario_of(text, 1);
-    run = run_execute(scenario, &options);
+    run = evaluate(scenario, &options, &evaluation_of_rows);
 }
 
 static void tear_down(void) {
@@ -22,9 +24,9 @@ static void tear_down(void) {
 }
 
 static const struct check_result *result_of(const char *name) {
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        if (strcmp(run->checks[i].name, name) == 0) {
-            return &run->checks[i].result;
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        if (strcmp(run->result->checks[i].name, name) == 0) {
+            return &run->result->checks[i].result;
         }
     }
     ck_abort_msg("%s was not judged", name);
@@ -67,15 +69,15 @@ START_TEST(what_comes_through_a_balancer_is_the_same_history) {
     tear_down();
     execute(BEHIND(FRONT("'servers': 'one'", ""), "two"));
     expect("linearizable", VERDICT_HOLDS, "");
-    ck_assert_str_eq(run->checks[0].label, "linearizable of a");
-    ck_assert_str_eq(run->checks[1].label, "linearizable of b");
+    ck_assert_str_eq(run->result->checks[0].label, "linearizable of a");
+    ck_assert_str_eq(run->result->checks[1].label, "linearizable of b");
 }
 END_TEST
 
 START_TEST(data_that_may_be_in_another_system_is_not_judged) {
     execute(BEHIND(FRONT("'servers': 'one', 'high_keys': 'two'", "'high_keys': 5"), "two"));
     expect("linearizable", VERDICT_INCONCLUSIVE, "it is unknown which clients share data");
-    ck_assert_int_eq(run->verdict, VERDICT_INCONCLUSIVE);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_INCONCLUSIVE);
 }
 END_TEST
 
@@ -128,7 +130,7 @@ START_TEST(without_a_leader_at_the_end_nobody_can_tell_what_is_lost) {
                            " 'faults': [{'at': '4s', 'crash': 'toy/1'}], 'expect': [{'check': 'no-lost-writes'}]}",
                            1);
     ((struct system_config *)scenario->systems)[0].model = &leaderless;
-    run = run_execute(scenario, &(struct run_options){0});
+    run = evaluate(scenario, &(struct run_options){0}, &evaluation_of_rows);
     expect("no-lost-writes", VERDICT_INCONCLUSIVE, "no leader or live replica");
 }
 END_TEST

@@ -1,4 +1,6 @@
 /* Users of a feed: their actions, and checks that distinguish a correct feed from faulty ones. */
+#include "sim/evaluate/evaluate.h"
+#include "sim/judge/result.h"
 #include "sim/load/feed_sample.h"
 #include "sim/run/run.h"
 #include "tests/runs/toy.h"
@@ -19,13 +21,13 @@ static struct run *run_with(const char *wrong, const char *more, struct scenario
              " 'expect': [{'check': 'timelines'}]}",
              wrong, more);
     *scenario = scenario_of(text, 1);
-    return run_execute(*scenario, &(struct run_options){0});
+    return evaluate(*scenario, &(struct run_options){0}, &evaluation_of_rows);
 }
 
 static const struct check_result *result_of(const struct run *run) {
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        if (strcmp(run->checks[i].name, "timelines") == 0) {
-            return &run->checks[i].result;
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        if (strcmp(run->result->checks[i].name, "timelines") == 0) {
+            return &run->result->checks[i].result;
         }
     }
     ck_abort_msg("timelines was not judged");

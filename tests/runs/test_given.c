@@ -1,5 +1,7 @@
 /* Ids and rate limits: what the run reports about them, and that violations are detected. */
 #include "sim/base/extensions.h"
+#include "sim/evaluate/evaluate.h"
+#include "sim/judge/result.h"
 #include "sim/run/run.h"
 #include "tests/runs/toy.h"
 
@@ -19,7 +21,7 @@ static void make(const char *params, const char *workload) {
              " 'expect': [{'check': '%s'}]}",
              params, workload, strstr(workload, "'limit'") != NULL ? "rate-limit" : "unique-ids");
     scenario = scenario_of(text, 1);
-    run = run_execute(scenario, &(struct run_options){0});
+    run = evaluate(scenario, &(struct run_options){0}, &evaluation_of_rows);
 }
 
 static void finish(void) {
@@ -35,9 +37,9 @@ static double value_of(const char *metric) {
 }
 
 static const struct check_result *result_of(const char *check) {
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        if (strcmp(run->checks[i].name, check) == 0) {
-            return &run->checks[i].result;
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        if (strcmp(run->result->checks[i].name, check) == 0) {
+            return &run->result->checks[i].result;
         }
     }
     ck_abort_msg("%s was not judged", check);

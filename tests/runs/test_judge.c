@@ -1,5 +1,8 @@
 /* Verdicts: expectations, measured values, and results. */
 #include "sim/base/extensions.h"
+#include "sim/evaluate/evaluate.h"
+#include "sim/judge/expectations.h"
+#include "sim/judge/result.h"
 #include "sim/run/run.h"
 #include "tests/runs/toy.h"
 
@@ -13,7 +16,7 @@ static struct run *run;
 static void execute_with(const char *text, uint64_t linear_steps) {
     struct run_options options = {.linear_steps = linear_steps, .skips_claims = true};
     scenario = scenario_of(text, 1);
-    run = run_execute(scenario, &options);
+    run = evaluate(scenario, &options, &evaluation_of_rows);
 }
 
 static void execute(const char *text) {
@@ -26,9 +29,9 @@ static void tear_down(void) {
 }
 
 static const struct run_check *check_of(const char *name) {
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        if (strcmp(run->checks[i].name, name) == 0) {
-            return &run->checks[i];
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        if (strcmp(run->result->checks[i].name, name) == 0) {
+            return &run->result->checks[i];
         }
     }
     return NULL;
@@ -45,33 +48,33 @@ static const struct run_check *check_of(const char *name) {
 
 START_TEST(an_unexpected_violation_counts_without_an_expectation) {
     execute(TOY(TWO_LEADERS, ""));
-    ck_assert_int_eq(run->verdict, VERDICT_VIOLATED);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_VIOLATED);
     const struct run_check *check = check_of("election-safety");
     ck_assert_ptr_nonnull(check);
     ck_assert(!check->was_asked);
-    ck_assert(run_check_is_unexpected(run, check));
+    ck_assert(run_check_is_unexpected(check));
     ck_assert_int_eq(check->result.at, 5 * SIM_SECOND);
 }
 END_TEST
 
 START_TEST(a_violation_of_what_should_hold_is_violated) {
     execute(TOY(TWO_LEADERS, "{'check': 'election-safety'}"));
-    ck_assert_int_eq(run->verdict, VERDICT_VIOLATED);
-    ck_assert_int_eq(run->expectations[0].verdict, VERDICT_VIOLATED);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_VIOLATED);
+    ck_assert_int_eq(run->result->expectations[0].verdict, VERDICT_VIOLATED);
 }
 END_TEST
 
 START_TEST(an_expected_violation_holds) {
     execute(TOY(TWO_LEADERS, "{'check': 'election-safety', 'is': 'violated'}"));
-    ck_assert_int_eq(run->verdict, VERDICT_HOLDS);
-    ck_assert_int_eq(run->expectations[0].verdict, VERDICT_HOLDS);
-    ck_assert(!run_check_is_unexpected(run, check_of("election-safety")));
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_HOLDS);
+    ck_assert_int_eq(run->result->expectations[0].verdict, VERDICT_HOLDS);
+    ck_assert(!run_check_is_unexpected(check_of("election-safety")));
 }
 END_TEST
 
 START_TEST(an_expected_violation_that_does_not_come_is_violated) {
     execute(TOY("'leaders': 1", "{'check': 'election-safety', 'is': 'violated'}"));
-    ck_assert_int_eq(run->verdict, VERDICT_VIOLATED);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_VIOLATED);
 }
 END_TEST
 
@@ -79,23 +82,23 @@ START_TEST(what_follows_from_an_expected_violation_is_no_surprise) {
     execute(TOY(TWO_LEADERS ", 'differ_at': '6s'", "{'check': 'election-safety', 'is': 'violated'}"));
     const struct run_check *consequence = check_of("state-machine-safety");
     ck_assert_int_eq(consequence->result.verdict, VERDICT_VIOLATED);
-    ck_assert(!run_check_is_unexpected(run, consequence));
-    ck_assert_int_eq(run->verdict, VERDICT_HOLDS);
+    ck_assert(!run_check_is_unexpected(consequence));
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_HOLDS);
 }
 END_TEST
 
 START_TEST(what_breaks_before_the_expected_violation_is_a_surprise) {
     execute(TOY(TWO_LEADERS ", 'differ_at': '4s'", "{'check': 'election-safety', 'is': 'violated'}"));
-    ck_assert(run_check_is_unexpected(run, check_of("state-machine-safety")));
-    ck_assert_int_eq(run->verdict, VERDICT_VIOLATED);
+    ck_assert(run_check_is_unexpected(check_of("state-machine-safety")));
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_VIOLATED);
 }
 END_TEST
 
 START_TEST(a_violated_check_that_should_hold_is_violated_whatever_follows_from_another) {
     execute(TOY(TWO_LEADERS ", 'differ_at': '6s'",
                 "{'check': 'election-safety', 'is': 'violated'}, {'check': 'state-machine-safety'}"));
-    ck_assert_int_eq(run->expectations[1].verdict, VERDICT_VIOLATED);
-    ck_assert_int_eq(run->verdict, VERDICT_VIOLATED);
+    ck_assert_int_eq(run->result->expectations[1].verdict, VERDICT_VIOLATED);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_VIOLATED);
 }
 END_TEST
 
@@ -105,9 +108,10 @@ START_TEST(a_check_that_looked_at_nothing_is_inconclusive) {
     execute("{'title': 't', 'defaults': 'textbook', 'duration': '1s', 'systems': {'desk': {'model': 'station', "
             "'nodes': 1}},"
             " 'workload': {'kind': 'requests'}, 'expect': [{'check': 'election-safety'}]}");
-    ck_assert_int_eq(run->verdict, VERDICT_INCONCLUSIVE);
-    ck_assert_str_eq(run->expectations[0].detail, "there was nothing to judge: no election among several nodes");
-    ck_assert_uint_eq(run->check_count, 1);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_INCONCLUSIVE);
+    ck_assert_str_eq(run->result->expectations[0].detail,
+                     "there was nothing to judge: no election among several nodes");
+    ck_assert_uint_eq(run->result->check_count, 1);
 }
 END_TEST
 
@@ -129,7 +133,7 @@ START_TEST(an_expected_violation_of_what_looked_at_nothing_is_inconclusive) {
     execute("{'title': 't', 'defaults': 'textbook', 'duration': '1s', 'systems': {'desk': {'model': 'station', "
             "'nodes': 1}},"
             " 'workload': {'kind': 'requests'}, 'expect': [{'check': 'log-matching', 'is': 'violated'}]}");
-    ck_assert_int_eq(run->verdict, VERDICT_INCONCLUSIVE);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_INCONCLUSIVE);
 }
 END_TEST
 
@@ -137,8 +141,8 @@ START_TEST(linearizable_without_a_history_of_data_is_inconclusive) {
     execute("{'title': 't', 'defaults': 'textbook', 'duration': '1s', 'systems': {'desk': {'model': 'station', "
             "'nodes': 1}},"
             " 'workload': {'kind': 'requests'}, 'expect': [{'check': 'linearizable'}]}");
-    ck_assert_int_eq(run->verdict, VERDICT_INCONCLUSIVE);
-    ck_assert_str_eq(run->expectations[0].detail,
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_INCONCLUSIVE);
+    ck_assert_str_eq(run->result->expectations[0].detail,
                      "there was nothing to judge: no read of a key that a client has written; "
                      "use fewer \"keys\", or more requests");
 }
@@ -149,9 +153,9 @@ START_TEST(a_system_that_publishes_nothing_does_not_spoil_the_check_of_another) 
         "{'title': 't', 'defaults': 'textbook', 'duration': '5s', 'systems': {'desk': {'model': 'station', 'nodes': 1},"
         " 'toy': {'model': 'toy', 'nodes': 3, 'params': {'leaders': 1}}},"
         " 'expect': [{'check': 'election-safety'}]}");
-    ck_assert_int_eq(run->verdict, VERDICT_HOLDS);
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        ck_assert_uint_eq(run->checks[i].system, 1);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_HOLDS);
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        ck_assert_uint_eq(run->result->checks[i].system, 1);
     }
 }
 END_TEST
@@ -161,11 +165,11 @@ START_TEST(of_two_systems_the_violated_one_counts) {
             " 'good': {'model': 'toy', 'nodes': 3, 'params': {'leaders': 1}},"
             " 'wrong': {'model': 'toy', 'nodes': 3, 'params': {'leaders': 2}}},"
             " 'expect': [{'check': 'election-safety', 'is': 'violated'}]}");
-    ck_assert_str_eq(run->checks[1].name, "election-safety");
-    ck_assert_str_eq(run->checks[1].label, "election-safety of wrong");
-    ck_assert_int_eq(run->checks[0].result.verdict, VERDICT_HOLDS);
-    ck_assert_int_eq(run->checks[1].result.verdict, VERDICT_VIOLATED);
-    ck_assert_int_eq(run->verdict, VERDICT_HOLDS);
+    ck_assert_str_eq(run->result->checks[1].name, "election-safety");
+    ck_assert_str_eq(run->result->checks[1].label, "election-safety of wrong");
+    ck_assert_int_eq(run->result->checks[0].result.verdict, VERDICT_HOLDS);
+    ck_assert_int_eq(run->result->checks[1].result.verdict, VERDICT_VIOLATED);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_HOLDS);
 }
 END_TEST
 
@@ -179,10 +183,10 @@ END_TEST
 static void expect_labels(const char *const *labels) {
     uint32_t i = 0;
     for (; labels[i] != NULL; i++) {
-        ck_assert_uint_lt(i, run->check_count);
-        ck_assert_str_eq(run->checks[i].label, labels[i]);
+        ck_assert_uint_lt(i, run->result->check_count);
+        ck_assert_str_eq(run->result->checks[i].label, labels[i]);
     }
-    ck_assert_uint_eq(i, run->check_count);
+    ck_assert_uint_eq(i, run->result->check_count);
 }
 
 #define INVARIANTS                                                                                                     \
@@ -194,7 +198,7 @@ START_TEST(rows_of_one_name_say_whose_they_are) {
     tear_down();
     execute(TWO_SHOPS("{'check': 'progress'}"));
     expect_labels((const char *const[]){"progress of bank", "progress of shop", INVARIANTS, NULL});
-    ck_assert_str_eq(run->checks[1].name, "progress");
+    ck_assert_str_eq(run->result->checks[1].name, "progress");
 }
 END_TEST
 
@@ -212,14 +216,14 @@ END_TEST
 
 START_TEST(a_checker_out_of_budget_is_inconclusive) {
     execute_with(RAFT("'expect': [{'check': 'linearizable'}]"), 1);
-    ck_assert_int_eq(run->verdict, VERDICT_INCONCLUSIVE);
-    ck_assert_str_eq(run->expectations[0].detail, "no verdict was reached");
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_INCONCLUSIVE);
+    ck_assert_str_eq(run->result->expectations[0].detail, "no verdict was reached");
 }
 END_TEST
 
 START_TEST(a_violation_outweighs_what_is_not_decided) {
     execute_with(RAFT("'expect': [{'check': 'linearizable'}, {'metric': 'read.latency.p50', 'at_least': '10s'}]"), 1);
-    ck_assert_int_eq(run->verdict, VERDICT_VIOLATED);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_VIOLATED);
 }
 END_TEST
 
@@ -227,15 +231,15 @@ START_TEST(checks_of_histories_are_only_judged_on_request) {
     execute(RAFT("'expect': []"));
     ck_assert_ptr_null(check_of("linearizable"));
     ck_assert_ptr_nonnull(check_of("election-safety"));
-    ck_assert_int_eq(run->verdict, VERDICT_HOLDS);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_HOLDS);
 }
 END_TEST
 
 START_TEST(expectations_over_seeds_are_not_for_one_run) {
     execute(RAFT("'expect': [{'check': 'linearizable', 'is': 'violated', 'seeds': '1-3', 'share': 1}]"));
-    ck_assert_uint_eq(run->expectation_count, 0);
-    ck_assert_int_eq(run->verdict, VERDICT_HOLDS);
-    ck_assert_int_eq(run_judge_check(run, &scenario->expectations[0]), VERDICT_VIOLATED);
+    ck_assert_uint_eq(run->result->expectation_count, 0);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_HOLDS);
+    ck_assert_int_eq(expectation_verdict_in(run, &scenario->expectations[0]), VERDICT_VIOLATED);
 }
 END_TEST
 
@@ -248,25 +252,25 @@ START_TEST(a_metric_is_compared_with_its_bounds) {
     static const enum verdict expected[] = {VERDICT_HOLDS, VERDICT_VIOLATED, VERDICT_VIOLATED, VERDICT_HOLDS,
                                             VERDICT_VIOLATED};
     for (int i = 0; i < 5; i++) {
-        ck_assert_msg(run->expectations[i].verdict == expected[i], "expectation %d", i);
-        ck_assert(run->expectations[i].has_value);
+        ck_assert_msg(run->result->expectations[i].verdict == expected[i], "expectation %d", i);
+        ck_assert(run->result->expectations[i].has_value);
     }
-    ck_assert_int_eq(run->verdict, VERDICT_VIOLATED);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_VIOLATED);
 }
 END_TEST
 
 START_TEST(a_metric_without_samples_is_inconclusive) {
     execute(RAFT("'expect': [{'metric': 'cas.latency.p50', 'at_most': '1s'}]"));
-    ck_assert_int_eq(run->verdict, VERDICT_INCONCLUSIVE);
-    ck_assert(!run->expectations[0].has_value);
-    ck_assert_str_eq(run->expectations[0].detail, "it has no samples");
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_INCONCLUSIVE);
+    ck_assert(!run->result->expectations[0].has_value);
+    ck_assert_str_eq(run->result->expectations[0].detail, "it has no samples");
 }
 END_TEST
 
 START_TEST(a_window_of_ones_own_has_its_own_samples) {
     execute(RAFT("'expect': [{'metric': 'read.availability', 'window': {'from': '2s', 'to': '4s'}, 'at_least': 1},"
                  " {'metric': 'read.availability', 'window': {'from': '0s', 'to': '0.1s'}, 'at_most': 0.9}]"));
-    ck_assert_int_eq(run->verdict, VERDICT_HOLDS);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_HOLDS);
 }
 END_TEST
 
@@ -275,8 +279,8 @@ END_TEST
 START_TEST(what_a_fault_touched_is_counted_over_its_occurrences) {
     execute(RAFT("'faults': [{'name': 'blink', 'at': '1s', 'every': '1s', 'for': '10ms', 'count': 3,"
                  " 'pause': 'store/1'}], 'expect': [{'fault': 'blink', 'touched': {'at_least': 3}}]"));
-    ck_assert_int_eq(run->verdict, VERDICT_HOLDS);
-    ck_assert_double_eq(run->expectations[0].value, 3);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_HOLDS);
+    ck_assert_double_eq(run->result->expectations[0].value, 3);
 }
 END_TEST
 
@@ -285,8 +289,8 @@ START_TEST(a_partition_that_stopped_no_message_touched_nothing) {
             "'nodes': 2}},"
             " 'faults': [{'name': 'cut', 'at': '1s', 'for': '1s', 'partition': {'isolate': 'desk/1'}}],"
             " 'expect': [{'fault': 'cut', 'touched': {'at_least': 1}}]}");
-    ck_assert_int_eq(run->verdict, VERDICT_VIOLATED);
-    ck_assert_double_eq(run->expectations[0].value, 0);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_VIOLATED);
+    ck_assert_double_eq(run->result->expectations[0].value, 0);
 }
 END_TEST
 

@@ -5,7 +5,9 @@
 #include "sim/run/run.h"
 #include "tests/runs/toy.h"
 #ifndef CORE_ALONE
+#include "sim/evaluate/evaluate.h"
 #include "sim/ext/services/design/journal.h"
+#include "sim/judge/result.h"
 #endif
 
 #include <stdio.h>
@@ -62,8 +64,9 @@ static const char *const replicas =
 
 START_TEST(leaving_out_fresh_reads_changes_no_result) {
     struct scenario *scenario = scenario_with(replicas, "", "no-lost-writes");
-    struct run *lean = run_execute(scenario, &(struct run_options){.is_lean = true, .skips_claims = true});
-    struct run *whole = run_execute(scenario, &(struct run_options){.skips_claims = true});
+    struct run *lean =
+        evaluate(scenario, &(struct run_options){.is_lean = true, .skips_claims = true}, &evaluation_of_rows);
+    struct run *whole = evaluate(scenario, &(struct run_options){.skips_claims = true}, &evaluation_of_rows);
     expect_same(whole, lean, NULL);
     ck_assert_double_gt(whole->expectations[1].value, 0);
     ck_assert_double_eq(lean->expectations[1].value, whole->expectations[1].value);
@@ -84,8 +87,8 @@ START_TEST(merging_the_samples_of_a_model_changes_no_result) {
                     " 'faults': [{'at': '10s', 'for': '100ms', 'pause': 'cache'}],"
                     " 'expect': [{'metric': 'cache.hits.count', 'window': {'from': '5s', 'to': '6s'}, 'at_least': 1}]}",
                     1);
-    struct run *lean = run_execute(scenario, &(struct run_options){.is_lean = true});
-    struct run *whole = run_execute(scenario, &(struct run_options){0});
+    struct run *lean = evaluate(scenario, &(struct run_options){.is_lean = true}, &evaluation_of_rows);
+    struct run *whole = evaluate(scenario, &(struct run_options){0}, &evaluation_of_rows);
     expect_same(whole, lean, NULL);
     ck_assert_double_eq(lean->expectations[0].value, whole->expectations[0].value);
     ck_assert_uint_lt(4 * measures_own(lean->measures, 0, 0)->count, measures_own(whole->measures, 0, 0)->count);
@@ -122,8 +125,9 @@ static bool is_of_all_keys(const char *name) {
 START_TEST(a_share_of_the_keys_changes_neither_the_run_nor_its_usual_metrics) {
     const char *steps = "{'increment': 'db.clicks'}";
     struct scenario *all = scenario_with(clicks, steps, "1"), *some = scenario_with(clicks, steps, "0.1");
-    struct run *whole = run_execute(all, &(struct run_options){0}), *kept = run_execute(some, &(struct run_options){0});
-    struct run *lean = run_execute(some, &(struct run_options){.is_lean = true});
+    struct run *whole = evaluate(all, &(struct run_options){0}, &evaluation_of_rows),
+               *kept = evaluate(some, &(struct run_options){0}, &evaluation_of_rows);
+    struct run *lean = evaluate(some, &(struct run_options){.is_lean = true}, &evaluation_of_rows);
     expect_same(whole, lean, is_of_all_keys);
     expect_same(kept, lean, NULL);
 #ifndef CORE_ALONE
@@ -162,8 +166,8 @@ START_TEST(a_share_of_the_keys_convicts_only_wrong_designs) {
                    {"{'increment': 'db.clicks'}, {'increment': 'db.clicks'}", VERDICT_VIOLATED},
                    {"{'read': 'db.clicks', 'if_missing': [{'write': 'db.clicks'}]}", VERDICT_VIOLATED}};
     struct scenario *scenario = scenario_with(counts, designs[_i].steps, "exactly-once");
-    struct run *run = run_execute(scenario, &(struct run_options){.is_lean = true});
-    ck_assert_int_eq(run->expectations[0].verdict, designs[_i].verdict);
+    struct run *run = evaluate(scenario, &(struct run_options){.is_lean = true}, &evaluation_of_rows);
+    ck_assert_int_eq(run->result->expectations[0].verdict, designs[_i].verdict);
     run_free(run);
     scenario_free(scenario);
 }
@@ -201,13 +205,13 @@ START_TEST(a_lean_run_does_not_grow_with_its_length) {
         "{'title': 'long', 'defaults': 'textbook', 'duration': '500s', 'systems': {'web': {'model': 'station'}},"
         " 'workload': {'kind': 'requests', 'clients': 10, 'arrivals': {'poisson': '1000/s'}}}",
         1);
-    struct run *run = run_prepare(scenario, &(struct run_options){.is_lean = true});
+    struct run *run = evaluation_begin(scenario, &(struct run_options){.is_lean = true}, &evaluation_of_rows);
     run->measures_config.most_exact = 10000;
     run_until(run, 150 * SIM_SECOND);
     size_t before = bytes_of(run);
     run_until(run, 500 * SIM_SECOND);
     ck_assert_uint_le(bytes_of(run), before + 10000);
-    run_conclude(run);
+    evaluation_finish(run);
     ck_assert_double_eq_tol(value_of(run, "request.throughput"), 1000, 10);
     run_free(run);
     scenario_free(scenario);
@@ -230,8 +234,8 @@ START_TEST(the_progress_has_the_results_so_far) {
                     "              'deadline': '17200us'}}",
                     1);
     struct so_far last = {0};
-    struct run *run =
-        run_execute(scenario, &(struct run_options){.progress = note_progress, .progress_context = &last});
+    struct run *run = evaluate(scenario, &(struct run_options){.progress = note_progress, .progress_context = &last},
+                               &evaluation_of_rows);
     ck_assert_double_eq(last.availability, value_of(run, "request.availability"));
     ck_assert_double_lt(last.availability, 1);
     ck_assert_double_eq_tol(last.latency_p99_s / value_of(run, "request.latency.p99"), 1, 0.001);

@@ -1,5 +1,6 @@
 /* Workloads of messages: what consumers do and when, and that each guarantee is judged by the outcomes of the
  * messages. */
+#include "sim/evaluate/evaluate.h"
 #include "sim/measure/messages/messages.h"
 #include "sim/report/story/story.h"
 #include "sim/run/run.h"
@@ -21,13 +22,13 @@ static struct run *run_with(const char *breaks, const char *more, struct scenari
              " {'check': 'offsets'}, {'check': 'appended-once'}]}",
              breaks, more);
     *scenario = scenario_of(text, 1);
-    return run_execute(*scenario, &(struct run_options){0});
+    return evaluate(*scenario, &(struct run_options){0}, &evaluation_of_rows);
 }
 
 static enum verdict verdict_of(const struct run *run, const char *check) {
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        if (strcmp(run->checks[i].name, check) == 0) {
-            return run->checks[i].result.verdict;
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        if (strcmp(run->result->checks[i].name, check) == 0) {
+            return run->result->checks[i].result.verdict;
         }
     }
     ck_abort_msg("%s was not judged", check);
@@ -85,10 +86,10 @@ START_TEST(messages_that_wait_for_ever_are_found) {
              " 'arrivals': {'uniform': '20/s'}}, 'expect': [{'check': 'no-stuck-messages'}]}",
              breaks[_i]);
     struct scenario *scenario = scenario_of(text, 1);
-    struct run *run = run_execute(scenario, &(struct run_options){0});
-    ck_assert_int_eq(run->checks[0].result.verdict, _i == 0 ? VERDICT_HOLDS : VERDICT_VIOLATED);
-    ck_assert_uint_gt(run->checks[0].result.looked_at, 380);
-    ck_assert(_i == 0 || strstr(run->checks[0].result.detail, "; 4 such messages in total") != NULL);
+    struct run *run = evaluate(scenario, &(struct run_options){0}, &evaluation_of_rows);
+    ck_assert_int_eq(run->result->checks[0].result.verdict, _i == 0 ? VERDICT_HOLDS : VERDICT_VIOLATED);
+    ck_assert_uint_gt(run->result->checks[0].result.looked_at, 380);
+    ck_assert(_i == 0 || strstr(run->result->checks[0].result.detail, "; 4 such messages in total") != NULL);
     finish(run, scenario);
 }
 END_TEST
@@ -116,7 +117,7 @@ static enum verdict judge_transactions(const char *breaks, const char *check) {
              " 'expect': [{'check': 'all-or-none'}, {'check': 'exactly-once'}, {'check': 'at-least-once'}]}",
              breaks);
     struct scenario *scenario = scenario_of(text, 1);
-    struct run *run = run_execute(scenario, &(struct run_options){0});
+    struct run *run = evaluate(scenario, &(struct run_options){0}, &evaluation_of_rows);
     enum verdict verdict = verdict_of(run, check);
     finish(run, scenario);
     return verdict;

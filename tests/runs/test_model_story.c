@@ -1,6 +1,7 @@
 /* Lines that models add to the story of a run: exact texts from whole runs. */
 #include "models/registry.h"
 #include "sim/base/extensions.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/report/story/story.h"
 #include "sim/run/run.h"
 #include "tests/runs/toy.h"
@@ -13,7 +14,7 @@
 /* Runs the scenario, and frees it. test_story.c has the causes and the steps of elections. */
 static void assert_story(struct scenario *scenario, const char *const *expected, uint32_t count) {
     struct run_options options = {.keep_probes = true};
-    struct run *run = run_execute(scenario, &options);
+    struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
     struct story story;
     story_tell(run, &story);
     uint32_t told = 0;

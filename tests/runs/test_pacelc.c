@@ -1,5 +1,7 @@
 /* PACELC labels of whole runs: Raft over two partitioned regions, with clients in both. */
+#include "sim/evaluate/evaluate.h"
 #include "sim/judge/pacelc.h"
+#include "sim/report/summary/pacelc_json.h"
 #include "sim/study/sweep/record.h"
 #include "tests/runs/toy.h"
 
@@ -27,7 +29,7 @@ static struct run *run;
 static void execute(const char *text) {
     struct run_options options = {0};
     scenario = scenario_of(text, 1);
-    run = run_execute(scenario, &options);
+    run = evaluate(scenario, &options, &evaluation_of_rows);
 }
 
 static void tear_down(void) {
@@ -37,7 +39,7 @@ static void tear_down(void) {
 
 START_TEST(raft_gives_up_availability_and_latency) {
     execute(RAFT(IN_BOTH, REGIONS, "{'pacelc': 'PC/EC'}, {'pacelc': 'PC'}, {'pacelc': 'EC'}"));
-    ck_assert_int_eq(run->verdict, VERDICT_HOLDS);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_HOLDS);
     const struct pacelc *pacelc = pacelc_of_run(run, 0);
     ck_assert_str_eq(pacelc->verdict.label, "PC/EC");
     ck_assert_uint_eq(pacelc->worst.sides_judged, 2);
@@ -50,15 +52,15 @@ END_TEST
 
 START_TEST(another_label_is_violated_with_the_reason) {
     execute(RAFT(IN_BOTH, REGIONS, "{'pacelc': 'PA/EC'}"));
-    ck_assert_int_eq(run->verdict, VERDICT_VIOLATED);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_VIOLATED);
     ck_assert_ptr_nonnull(
-        strstr(run->expectations[0].detail, "PC/EC, since not every side serves its requests (at worst 0%)"));
+        strstr(run->result->expectations[0].detail, "PC/EC, since not every side serves its requests (at worst 0%)"));
 }
 END_TEST
 
 START_TEST(a_linearizable_design_cannot_serve_a_side_that_no_request_reaches) {
     execute(RAFT(IN_ONE, REGIONS, "{'pacelc': 'PC/EC'}"));
-    ck_assert_int_eq(run->verdict, VERDICT_HOLDS);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_HOLDS);
     ck_assert_uint_eq(measures_side(run->measures, 1)->asked[OP_WRITE], 0);
 }
 END_TEST
@@ -66,7 +68,7 @@ END_TEST
 START_TEST(a_side_that_no_request_reaches_decides_nothing) {
     execute(STORE("'model': 'leader', 'params': {'replication': 'async', 'failover': 'never', 'reads': 'any'}", IN_ONE,
                   REGIONS, "{'pacelc': 'PC'}"));
-    ck_assert_int_eq(run->verdict, VERDICT_INCONCLUSIVE);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_INCONCLUSIVE);
     ck_assert_mem_eq(pacelc_of_run(run, 0)->verdict.label, "P?", 2);
     ck_assert_uint_eq(measures_side(run->measures, 1)->asked[OP_READ], 0);
 }
@@ -74,7 +76,7 @@ END_TEST
 
 START_TEST(an_isolated_leader_is_judged_by_the_requests_that_reach_it) {
     execute(RAFT("8", "{'isolate': 'leader'}", "{'pacelc': 'PC/EC'}"));
-    ck_assert_int_eq(run->verdict, VERDICT_HOLDS);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_HOLDS);
     ck_assert(measures_side(run->measures, pacelc_of_run(run, 0)->worst.side)->is_by_attempts);
 }
 END_TEST

@@ -3,6 +3,7 @@
 #include "sim/base/extensions.h"
 #include "sim/run/run.h"
 
+#include "sim/evaluate/evaluate.h"
 #include "tests/runs/toy.h"
 
 #include "tests/support/check_main.h"
@@ -157,7 +158,7 @@ static uint32_t records_of(const char *model, const char *faults) {
     snprintf(text, sizeof text, SCENARIO, model, faults);
     struct scenario *scenario = scenario_of(text, 1);
     struct run_options options = {.keep_probes = true, .keep_samples = true};
-    struct run *run = run_execute(scenario, &options);
+    struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
     uint32_t records = run->probes.count;
     run_free(run);
     scenario_free(scenario);

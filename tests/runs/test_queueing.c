@@ -1,6 +1,8 @@
 /* The station agrees with queueing theory (Kleinrock, Queueing Systems I, 1975): the formula lies in the 99.9%
  * confidence interval of the mean over independent runs, and the interval is narrow enough to be meaningful. */
 #include "sim/base/extensions.h"
+#include "sim/evaluate/evaluate.h"
+#include "sim/judge/result.h"
 #include "sim/run/run.h"
 #include "tests/runs/toy.h"
 
@@ -37,7 +39,7 @@ START_TEST(a_station_agrees_with_its_formula) {
     for (uint64_t seed = 1; seed <= RUNS; seed++) {
         struct scenario *scenario = scenario_of(stations[_i].text, seed);
         struct run_options options = {0};
-        struct run *run = run_execute(scenario, &options);
+        struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
         const struct window *all = measures_find_window(run->measures, "all");
         for (int m = 0; m < METRICS; m++) {
             ck_assert(measures_value(run->measures, metrics[m], all, &samples[m][seed - 1]));
@@ -58,9 +60,9 @@ END_TEST
 /* ---- Little's law ---- */
 
 static const struct run_check *little_of(const struct run *run) {
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        if (strcmp(run->checks[i].name, "littles-law") == 0) {
-            return &run->checks[i];
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        if (strcmp(run->result->checks[i].name, "littles-law") == 0) {
+            return &run->result->checks[i];
         }
     }
     return NULL;
@@ -88,7 +90,7 @@ START_TEST(every_queue_obeys_littles_law) {
         text_add(&text, BUSY("%s", ""), queues[_i]);
         struct scenario *scenario = scenario_of(text.bytes, seed);
         struct run_options options = {0};
-        struct run *run = run_execute(scenario, &options);
+        struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
         const struct run_check *check = little_of(run);
         ck_assert_ptr_nonnull(check);
         ck_assert_msg(check->result.verdict == VERDICT_HOLDS, "seed %d: %s", (int)seed, check->result.detail);
@@ -116,9 +118,9 @@ START_TEST(a_queue_that_is_measured_wrongly_is_found_and_one_that_nothing_waits_
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct scenario *scenario = scenario_of(cases[i].text, 1);
         struct run_options options = {0};
-        struct run *run = run_execute(scenario, &options);
+        struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
         ck_assert_int_eq(little_of(run) != NULL, cases[i].is_there);
-        ck_assert_int_eq(run->verdict, cases[i].verdict);
+        ck_assert_int_eq(result_verdict(run->result), cases[i].verdict);
         run_free(run);
         scenario_free(scenario);
     }

@@ -1,6 +1,7 @@
 /* Retry storms: retries keep a database overloaded after its fault has ended. Also tests the shop in which such a storm
  * was found, whose normal load can be calculated from its parameters. */
 #include "sim/base/extensions.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/measure/clients/retry_storm.h"
 #include "sim/run/run.h"
 #include "tests/runs/toy.h"
@@ -15,7 +16,7 @@ static struct run *run;
 static void execute(const char *text) {
     struct run_options options = {0};
     scenario = scenario_of(text, 1);
-    run = run_execute(scenario, &options);
+    run = evaluate(scenario, &options, &evaluation_of_rows);
 }
 
 static void tear_down(void) {

@@ -1,6 +1,7 @@
 /* Whole runs: exact times, steps, determinism, the story and the summary. */
 #include "sim/base/extensions.h"
 #include "sim/check/invariant/step_stuck.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/report/story/story.h"
 #include "sim/report/summary/summary.h"
 #include "sim/run/run.h"
@@ -25,7 +26,7 @@
 static struct run *run_text(const char *text, uint64_t seed, struct scenario **scenario) {
     struct run_options options = {.keep_probes = true};
     *scenario = scenario_of(text, seed);
-    return run_execute(*scenario, &options);
+    return evaluate(*scenario, &options, &evaluation_of_rows);
 }
 
 /* ---- Times ---- */
@@ -119,10 +120,10 @@ START_TEST(a_run_may_be_stepped_and_stays_the_same) {
     struct scenario *scenario;
     struct run *whole = run_text(RAFT, 1, &scenario);
     struct run_options options = {.keep_probes = true};
-    struct run *stepped = run_prepare(scenario, &options);
+    struct run *stepped = evaluation_begin(scenario, &options, &evaluation_of_rows);
     while (run_advance(stepped, scenario->duration, 1) > 0) {
     }
-    run_conclude(stepped);
+    evaluation_finish(stepped);
     ck_assert_uint_eq(stepped->trace_hash, whole->trace_hash);
     ck_assert_uint_eq(stepped->events, whole->events);
     ck_assert_double_gt(messages_per_op(whole), 0);
@@ -142,7 +143,7 @@ START_TEST(two_runs_side_by_side_are_what_they_are_alone) {
         runs[i] = run_text(RAFT, (uint64_t)i + 1, &scenarios[i]);
         alone[i] = runs[i]->trace_hash;
         run_free(runs[i]);
-        runs[i] = run_prepare(scenarios[i], &options);
+        runs[i] = evaluation_begin(scenarios[i], &options, &evaluation_of_rows);
     }
     ck_assert_uint_ne(alone[0], alone[1]);
     uint64_t executed = 1;
@@ -150,7 +151,7 @@ START_TEST(two_runs_side_by_side_are_what_they_are_alone) {
         executed = run_advance(runs[0], scenarios[0]->duration, 17) + run_advance(runs[1], scenarios[1]->duration, 5);
     }
     for (int i = 0; i < 2; i++) {
-        run_conclude(runs[i]);
+        evaluation_finish(runs[i]);
         ck_assert_uint_eq(runs[i]->trace_hash, alone[i]);
         run_free(runs[i]);
         scenario_free(scenarios[i]);
@@ -171,7 +172,7 @@ START_TEST(the_progress_function_may_stop_a_run) {
                     " 'nodes': 1}}, 'workload': {'kind': 'requests', 'clients': 50}}",
                     1);
     struct run_options options = {.progress = stop_at_three, .progress_context = &calls};
-    struct run *run = run_execute(scenario, &options);
+    struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
     ck_assert_uint_eq(calls, 3);
     ck_assert(run->was_stopped);
     ck_assert_int_lt(run->ended, 10 * SIM_SECOND);
@@ -529,7 +530,7 @@ START_TEST(a_run_of_any_size_notes_messages_for_progress) {
                  " 'workload': {'kind': 'register', 'arrivals': {'poisson': '100/s'}}, 'expect': [%s]}",
                  rows[i].duration, rows[i].expect);
         struct scenario *scenario = scenario_of(text, 1);
-        struct run *run = run_prepare(scenario, &(struct run_options){.is_lean = true});
+        struct run *run = evaluation_begin(scenario, &(struct run_options){.is_lean = true}, &evaluation_of_rows);
         run_until(run, 2 * SIM_SECOND);
         const node_id leader = cluster_leader(run->cluster, 0);
         ck_assert_int_eq(steps_last_message(run->invariants[0], leader, (leader + 1) % 3).type != NULL, rows[i].notes);

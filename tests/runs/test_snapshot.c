@@ -1,5 +1,6 @@
 /* Snapshots of whole runs: whatever the fault, the run continues after a restore exactly as it did after the save,
  * to the last bit of the history, the probes and the summary. */
+#include "sim/evaluate/evaluate.h"
 #include "sim/report/story/story.h"
 #include "sim/report/summary/summary.h"
 #include "sim/run/run.h"
@@ -69,7 +70,7 @@ static struct scenario *scenario_with(const char *faults, uint64_t seed) {
 /* The complete output of a run, for comparison. */
 static struct text tell(struct run *run) {
     struct text all = {0};
-    run_conclude(run);
+    evaluation_finish(run);
     struct summary_host host = {.version = "", .build = "", .is_deterministic = -1};
     summary_json(run, "", &host, &all);
     summary_operations(run, &all);
@@ -109,7 +110,7 @@ static const struct run_options with_probes = {.keep_probes = true, .keep_sample
 static void try_again(struct scenario *scenario) {
     static const sim_time moments[] = {0, 400 * SIM_MILLISECOND, 1490 * SIM_MILLISECOND};
     enum { MOMENTS = sizeof moments / sizeof moments[0] };
-    struct run *run = run_prepare(scenario, &with_probes);
+    struct run *run = evaluation_begin(scenario, &with_probes, &evaluation_of_rows);
     struct snapshot *snapshots[MOMENTS];
     for (int i = 0; i < MOMENTS; i++) {
         run_advance(run, moments[i], UINT64_MAX);
@@ -123,7 +124,7 @@ static void try_again(struct scenario *scenario) {
         assert_same(&again, &expected);
     }
     run_free(run);
-    run = run_execute(scenario, &with_probes); /* and saving changed nothing */
+    run = evaluate(scenario, &with_probes, &evaluation_of_rows); /* and saving changed nothing */
     ck_assert(strstr(expected.bytes, "\"trace_hash\"") != NULL);
     char hash[32];
     snprintf(hash, sizeof hash, "%016llx", (unsigned long long)run->trace_hash);
@@ -164,7 +165,7 @@ START_TEST(a_violation_that_was_found_is_found_again) {
         scenario_of("{'title': 't', 'defaults': 'textbook', 'duration': '2s', 'systems': {'toy': {'model': 'toy',"
                     " 'nodes': 3, 'params': {'leaders': 2, 'lead_at': '1s'}}}}",
                     1);
-    struct run *run = run_prepare(scenario, &with_probes);
+    struct run *run = evaluation_begin(scenario, &with_probes, &evaluation_of_rows);
     run_advance(run, 500 * SIM_MILLISECOND, UINT64_MAX);
     struct snapshot *before = run_save(run, NULL);
     run_advance(run, 1500 * SIM_MILLISECOND, UINT64_MAX);
@@ -173,7 +174,7 @@ START_TEST(a_violation_that_was_found_is_found_again) {
     run_restore(run, before);
     ck_assert_int_eq(invariants_result(run->invariants[0], INVARIANT_ELECTION_SAFETY).verdict, VERDICT_HOLDS);
     struct text expected = finish(run);
-    ck_assert_int_eq(run->verdict, VERDICT_VIOLATED);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_VIOLATED);
     run_restore(run, after);
     ck_assert_int_eq(invariants_result(run->invariants[0], INVARIANT_ELECTION_SAFETY).verdict, VERDICT_VIOLATED);
     struct text again = finish(run);
@@ -191,7 +192,7 @@ START_TEST(two_runs_are_saved_and_restored_side_by_side) {
     struct text expected[2];
     for (int i = 0; i < 2; i++) {
         scenarios[i] = scenario_with(faults_of[i == 0 ? FAULT_CRASH : FAULT_DEGRADE], (uint64_t)i + 1);
-        runs[i] = run_prepare(scenarios[i], &with_probes);
+        runs[i] = evaluation_begin(scenarios[i], &with_probes, &evaluation_of_rows);
         run_advance(runs[i], (1 + i) * SIM_SECOND, UINT64_MAX);
         snapshots[i] = run_save(runs[i], NULL);
     }

@@ -2,6 +2,8 @@
 #include "sim/base/extensions.h"
 #include "sim/measure/systems/states.h"
 
+#include "sim/evaluate/evaluate.h"
+#include "sim/judge/result.h"
 #include "sim/run/run.h"
 #include "tests/runs/toy.h"
 
@@ -12,8 +14,8 @@
 static enum verdict verdict_of(const char *text, bool is_one_of_many) {
     struct scenario *scenario = scenario_of(text, 1);
     struct run_options options = {.is_one_of_many = is_one_of_many};
-    struct run *run = run_execute(scenario, &options);
-    enum verdict verdict = run->verdict;
+    struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
+    enum verdict verdict = result_verdict(run->result);
     run_free(run);
     scenario_free(scenario);
     return verdict;

@@ -1,6 +1,7 @@
 /* Critical paths have no gaps: their segments follow one another from the invocation to the end, whatever happens to
  * the system. Where theory predicts the segments, they match the prediction. Recording them changes nothing. */
 #include "sim/base/extensions.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/trace/choose.h"
 #include "sim/trace/spans.h"
 #include "tests/runs/toy.h"
@@ -19,7 +20,7 @@ struct looked {
 static struct looked look(const char *text, uint64_t tie_salt) {
     struct looked looked = {.scenario = scenario_of(text, 1)};
     struct run_options options = {.tie_salt = tie_salt};
-    looked.run = run_execute(looked.scenario, &options);
+    looked.run = evaluate(looked.scenario, &options, &evaluation_of_rows);
     const struct history *history = load_history(looked.run->load);
     uint32_t *indices = calloc(history->count + 1, sizeof *indices), count = 0;
     ck_assert_ptr_nonnull(indices);

@@ -9,6 +9,7 @@
 #include "sim/report/expectation.h"
 #include "sim/report/goals.h"
 #include "sim/report/headline.h"
+#include "sim/report/reasons.h"
 #include "sim/run/words/names.h"
 #include "viz/canvas/axis.h"
 #include "viz/charts/chart.h"
@@ -49,8 +50,8 @@ static bool may_replay(const struct report *report) {
 /* The next violation in time after `after`, or the first if `after` is NULL. Ties follow the order of the checks. */
 static const struct run_check *next_violation(const struct run *run, const struct run_check *after) {
     const struct run_check *next = NULL;
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        const struct run_check *check = &run->checks[i];
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        const struct run_check *check = &run->result->checks[i];
         bool is_later = after == NULL || check->result.at > after->result.at ||
                         (check->result.at == after->result.at && check > after);
         if (check->result.verdict == VERDICT_VIOLATED && is_later &&
@@ -80,12 +81,14 @@ static void add_head(const struct report *report, const char *body) {
         page_paragraph(report->out, "faint", answer);
     }
     text_free(&words);
-    const enum verdict colour = run->verdict == VERDICT_HOLDS && warnings > 0 ? VERDICT_INCONCLUSIVE : run->verdict;
+    const enum verdict colour = result_verdict(run->result) == VERDICT_HOLDS && warnings > 0
+                                    ? VERDICT_INCONCLUSIVE
+                                    : result_verdict(run->result);
     text_add(
         report->out,
         "<p><span class=\"verdict %s\">%s</span><span class=\"faint\">seed %llu, %s simulated, %s events</span></p>\n",
         verdict_name(as_expected != NULL ? VERDICT_VIOLATED : colour),
-        phrase_of("%s%s", as_expected != NULL ? as_expected : verdict_name(run->verdict),
+        phrase_of("%s%s", as_expected != NULL ? as_expected : verdict_name(result_verdict(run->result)),
                   findings_warning_words(warnings).text)
             .text,
         (unsigned long long)run->seed,
@@ -223,7 +226,7 @@ static void add_violation(const struct report *report, const struct run_check *c
                    has_moment ? phrase_of("%s at %.6f s.", heading.text, fact_seconds(check->result.at)).text
                    : check->result.at >= 0 ? phrase_of("%s at the end of the run.", heading.text).text
                                            : phrase_of("%s.", heading.text).text);
-    const struct named_detail detail = names_detail(run, check);
+    const struct check_detail detail = check_detail_with_names(run, check);
     page_pre(report->out, detail.text, sizeof detail.text);
     add_witness(report, check);
     html_log_around(report->facts->log, has_moment ? check->result.at : report->facts->duration, report->out);
@@ -280,13 +283,15 @@ static void add_check_table(const struct report *report, bool of_held) {
     static const char *const columns[] = {"check", "verdict", "judged", "finding"};
     const struct run *run = report->run;
     bool has_found = false;
-    for (const struct run_check *check = run->checks; check < run->checks + run->check_count; check++) {
+    for (const struct run_check *check = run->result->checks; check < run->result->checks + run->result->check_count;
+         check++) {
         if ((check->result.verdict == VERDICT_HOLDS) == of_held) {
-            has_found = has_found || check->violation_expected || check->result.detail[0] != '\0';
+            has_found = has_found || check->violation_expected || check_detail(report->run, check).text[0] != '\0';
         }
     }
     page_table(report->out, columns, has_found ? 4 : 3);
-    for (const struct run_check *check = run->checks; check < run->checks + run->check_count; check++) {
+    for (const struct run_check *check = run->result->checks; check < run->result->checks + run->result->check_count;
+         check++) {
         char judged[AXIS_LABEL_BYTES];
         if ((check->result.verdict == VERDICT_HOLDS) != of_held) {
             continue;
@@ -298,7 +303,8 @@ static void add_check_table(const struct report *report, bool of_held) {
                   format_value(judged, sizeof judged, UNIT_COUNT, (double)check->result.looked_at));
         if (has_found) {
             page_cell(report->out, (double)NAN,
-                      check->violation_expected ? "this violation is expected" : names_detail(report->run, check).text);
+                      check->violation_expected ? "this violation is expected"
+                                                : check_detail_with_names(report->run, check).text);
         }
         page_row_end(report->out);
     }
@@ -309,11 +315,11 @@ static void add_checks(const struct report *report) {
     static const char *const expected[] = {"expectation", "verdict"};
     const struct run *run = report->run;
     uint32_t held = 0;
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        held += run->checks[i].result.verdict == VERDICT_HOLDS;
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        held += run->result->checks[i].result.verdict == VERDICT_HOLDS;
     }
     page_section(report->out, "checks", "Checks");
-    if (held < run->check_count) {
+    if (held < run->result->check_count) {
         add_check_table(report, false);
     }
     if (held > 0) {
@@ -329,26 +335,26 @@ static void add_checks(const struct report *report) {
         page_paragraph(report->out, "note", words.bytes);
         text_free(&words);
     }
-    if (run->unchecked_count > excused) {
+    if (run->result->unchecked_count > excused) {
         struct text words = {0};
         text_add(&words, "Not checked: ");
         check_scope_add_unchecked(run, &words);
         page_paragraph(report->out, "note", words.bytes);
         text_free(&words);
     }
-    if (run->expectation_count > 0) {
+    if (run->result->expectation_count > 0) {
         text_add(report->out, "<h3>Expectations</h3>\n");
         page_table(report->out, expected, 2);
-        for (uint32_t i = 0; i < run->expectation_count; i++) {
+        for (uint32_t i = 0; i < run->result->expectation_count; i++) {
             page_row(report->out);
             struct text words = {0};
-            expectation_outcome(&run->expectations[i], &words);
+            expectation_outcome(&run->result->expectations[i], &words);
             page_cell(report->out, (double)NAN, words.bytes);
             text_free(&words);
-            if (run->expectations[i].is_gone) {
+            if (run->result->expectations[i].is_gone) {
                 page_cell(report->out, (double)NAN, "gone");
             } else {
-                page_cell_verdict(report->out, run->expectations[i].verdict);
+                page_cell_verdict(report->out, run->result->expectations[i].verdict);
             }
             page_row_end(report->out);
         }
@@ -479,7 +485,7 @@ static void add_first_screen(struct report *report) {
     struct choice *choice = choice_of_run(run, account);
     const bool has_services = run->scenario->design != NULL && may_replay(report);
     const bool has_cause = has_services && sentence.tone == TONE_BAD;
-    const bool leads_with_findings = violation == NULL && (run->verdict != VERDICT_HOLDS || has_cause);
+    const bool leads_with_findings = violation == NULL && (result_verdict(run->result) != VERDICT_HOLDS || has_cause);
     bool has_story = false;
     if (violation != NULL) {
         html_sentence(

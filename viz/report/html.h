@@ -4,6 +4,7 @@
 #define VIZ_REPORT_HTML_H
 
 #include "sim/analysis/utilisation.h"
+#include "sim/report/run_report.h"
 #include "viz/report/html_page.h"
 
 struct run_account;

@@ -4,11 +4,11 @@
 #include <stdio.h>
 
 void facts_take_pacelc(struct facts *facts, struct run *run) {
-    if (!pacelc_has_partition(run)) {
+    if (!run_has_partition(run)) {
         return;
     }
-    for (uint32_t i = 0; pacelc_system(run, i) != UINT32_MAX && facts->pacelc_count < FACT_MOST_PACELC; i++) {
-        const struct pacelc *pacelc = pacelc_of_run(run, pacelc_system(run, i));
+    for (uint32_t i = 0; run_called_system(run, i) != UINT32_MAX && facts->pacelc_count < FACT_MOST_PACELC; i++) {
+        const struct pacelc *pacelc = pacelc_of_run(run, run_called_system(run, i));
         if (run->scenario->systems[pacelc->system].nodes < 2) {
             continue;
         }

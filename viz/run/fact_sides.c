@@ -83,7 +83,7 @@ static struct phrase summarise(const struct fact_side *row) {
 }
 
 struct fact_sides *fact_sides_of(const struct run *run) {
-    if (!pacelc_has_partition(run)) {
+    if (!run_has_partition(run)) {
         return NULL;
     }
     struct fact_sides *sides = memory_new(1, sizeof *sides);

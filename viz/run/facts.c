@@ -219,7 +219,7 @@ struct facts *facts_of_prepared(const struct run *run) {
     facts->seed = run->seed;
     facts->duration = scenario->duration;
     facts->warmup = scenario->warmup;
-    facts->verdict = run->verdict;
+    facts->verdict = result_verdict(run->result);
     take_nodes(facts, run);
     take_messages(facts, scenario);
     take_load(facts, scenario);
@@ -290,7 +290,7 @@ static void take_leaderships(struct facts *facts, const struct run *run) {
 }
 
 static void take_fan_out(struct facts *facts, const struct run *run) {
-    const uint32_t system = pacelc_system(run, 0);
+    const uint32_t system = run_called_system(run, 0);
     if (system != UINT32_MAX && system_is_feed(&run->scenario->systems[system])) {
         facts->fan_out = memory_new(1, sizeof *facts->fan_out);
         *facts->fan_out = fan_out_measure(run->measures, system, measures_find_window(run->measures, "all"), SIM_NEVER);

@@ -9,6 +9,7 @@
 #include "sim/report/story/story.h"
 #include "sim/run/run.h"
 
+#include "sim/report/run_report.h"
 #include "viz/canvas/reduce.h"
 #include "viz/canvas/theme.h"
 

@@ -4,7 +4,6 @@
 #include "sim/base/memory.h"
 #include "sim/base/range.h"
 #include "sim/base/room.h"
-#include "sim/judge/unchanged.h"
 #include "sim/report/causes/why_lines.h"
 #include "sim/report/check_words.h"
 #include "viz/board/note.h"
@@ -29,9 +28,9 @@ static void add_violation(struct loaded_run *loaded, sim_time at, bool is_expect
 
 static void add_checks(struct loaded_run *loaded, bool are_expected) {
     const struct run *run = loaded->run;
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        const struct run_check *check = &run->checks[i];
-        if (check->result.verdict == VERDICT_VIOLATED && run_check_is_unexpected(run, check) != are_expected) {
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        const struct run_check *check = &run->result->checks[i];
+        if (check->result.verdict == VERDICT_VIOLATED && run_check_is_unexpected(check) != are_expected) {
             const struct counterexample *told = loaded->counterexample;
             add_violation(loaded, told != NULL && told->check == check ? told->result.at : check->result.at,
                           are_expected, check_missed_words(run, check, goal_text_of_check(run, check)).text);
@@ -41,8 +40,8 @@ static void add_checks(struct loaded_run *loaded, bool are_expected) {
 
 /* Leaves out checks that already have an entry. Adds expected violations that did not happen. */
 static void add_expectations(struct loaded_run *loaded) {
-    for (uint32_t i = 0; i < loaded->run->expectation_count; i++) {
-        const struct run_expectation *judged = &loaded->run->expectations[i];
+    for (uint32_t i = 0; i < loaded->run->result->expectation_count; i++) {
+        const struct run_expectation *judged = &loaded->run->result->expectations[i];
         bool is_told = judged->expectation->kind == EXPECT_CHECK && !judged->expectation->is_violated;
         if (judged->verdict == VERDICT_VIOLATED && !is_told) {
             const struct phrase reached = goal_reached_words(judged);
@@ -82,17 +81,9 @@ static bool shows_architecture(const struct scenario *scenario) {
     return scenario->system_count >= LEAST_SYSTEMS && scenario->node_count <= MOST_NODES;
 }
 
-/* False if the user stopped it. */
-static bool confirm_effects(struct run *run, const struct run *before) {
-    if (before != NULL) {
-        run_confirm_gone_effects(run, before);
-        return true;
-    }
-    if (range_is_scarce() && room_for_state() > range_affordable(ROOM_FOR_STATE)) {
-        unchanged_doubt_effects(run); /* a page has no room for a second run of this size */
-        return true;
-    }
-    return unchanged_confirm_effects(run);
+static enum rerun_end take_run_before(void *before, const struct run *, const struct run **unchanged) {
+    *unchanged = before;
+    return RERUN_RAN;
 }
 
 /* A pair of places without endpoints keeps the figure of the network's table. */
@@ -149,7 +140,7 @@ struct loaded_run *loaded_run_preview(struct scenario *scenario, const struct ru
     struct loaded_run *loaded = memory_new(1, sizeof *loaded);
     struct run_options running = *options;
     running.watches_logs = true; /* for the story */
-    struct run *run = run_prepare(scenario, &running);
+    struct run *run = evaluation_begin(scenario, &running, &evaluation_of_rows);
     run_stop_judging(run);
     loaded->is_preview = true;
     struct recording_watcher *watcher = watch(loaded, scenario, run);
@@ -172,26 +163,25 @@ static struct loaded_run *load(struct scenario *scenario, const struct run_optio
     struct run_options running = *options;
     running.keep_probes = true; /* the story needs probes of votes */
     struct loaded_run *loaded = memory_new(1, sizeof *loaded);
-    struct accountant *accountant;
-    struct run *run = account_prepare(scenario, &running, NULL, &loaded->account, &accountant);
+    const struct evaluation_plan plan = {
+        .confirms_effects = true, .find_unchanged = before != NULL ? take_run_before : NULL, .context = (void *)before};
+    struct run *run = evaluation_begin(scenario, &running, &plan);
     struct recording_watcher *watcher = watch(loaded, scenario, run);
     *loading = loaded;
     readings_take(&loaded->readings, run);
     *loading = NULL;
     if (run->was_stopped) {
-        account_abandon(accountant);
         loaded->recording = watcher != NULL ? recording_end(watcher, NULL) : NULL;
         loaded_run_free(loaded);
         return NULL;
     }
-    run_conclude(run);
-    account_finish(accountant, NULL);
+    evaluation_finish(run);
+    run_report_take(run, &loaded->account);
     loaded->recording = watcher != NULL ? recording_end(watcher, &loaded->account) : NULL;
-    if (!confirm_effects(run, before)) {
+    if (result_has_reason(run->result, REASON_EFFECT_INTERRUPTED)) { /* by the user */
         loaded_run_free(loaded);
         return NULL;
     }
-    account_renew_verdict(run, &loaded->account);
     loaded->facts = facts_of_run(run);
     facts_take_account(loaded->facts, run, &loaded->account);
     take_words(loaded);
@@ -201,7 +191,7 @@ static struct loaded_run *load(struct scenario *scenario, const struct run_optio
     add_checks(loaded, true);
     const struct counterexample *step = loaded->counterexample;
     if (step != NULL && step->is_of_step && step->at != step->result.at) {
-        add_violation(loaded, step->at, !run_check_is_unexpected(run, step->check), "a step breaks a rule");
+        add_violation(loaded, step->at, !run_check_is_unexpected(step->check), "a step breaks a rule");
     }
     if (loaded->violation_count > 0) {
         qsort(loaded->violations, loaded->violation_count, sizeof *loaded->violations, by_weight);

@@ -3,6 +3,7 @@
 #define VIZ_SESSION_RECORDING_H
 
 #include "sim/evaluate/evaluate.h"
+#include "sim/report/run_report.h"
 #include "sim/report/story/story.h"
 #include "sim/trace/critical_path.h"
 #include "viz/session/place_names.h"

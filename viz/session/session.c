@@ -320,9 +320,10 @@ static void drop_gone_effects(const struct session *session, struct edit *edit) 
     const struct run *run = session->runs[0]->run;
     cJSON *list = cJSON_GetObjectItemCaseSensitive(edit->root, "expect");
     const bool is_own_list = session->need == SESSION_READY && run->scenario->designs.count == 0;
-    for (uint32_t i = is_own_list && cJSON_IsArray(list) ? run->expectation_count : 0; i-- > 0;) {
-        if (run->expectations[i].is_gone) {
-            cJSON_DeleteItemFromArray(list, (int)(run->expectations[i].expectation - run->scenario->expectations));
+    for (uint32_t i = is_own_list && cJSON_IsArray(list) ? run->result->expectation_count : 0; i-- > 0;) {
+        if (run->result->expectations[i].is_gone) {
+            cJSON_DeleteItemFromArray(list,
+                                      (int)(run->result->expectations[i].expectation - run->scenario->expectations));
         }
     }
 }

@@ -1,6 +1,7 @@
 /* The tab Report: for each run, the sections of the terminal's report, from the same words. */
 #include "sim/report/answer.h"
 #include "sim/report/check_words.h"
+#include "sim/report/reasons.h"
 #include "sim/run/words/names.h"
 #include "sim/study/choice/sections.h"
 #include "sim/study/choice/words.h"
@@ -113,7 +114,7 @@ static void write_goals(struct writer *writer, const struct loaded_run *loaded) 
 static void write_promises(struct writer *writer, const struct run *run) {
     struct text words = {0};
     bool promises_freshness = false;
-    for (const struct run_check *it = run->checks; it < run->checks + run->check_count; it++) {
+    for (const struct run_check *it = run->result->checks; it < run->result->checks + run->result->check_count; it++) {
         const struct phrase promise = check_met_words(run->scenario, it->name, it->about);
         const bool is_told = words.length > 0 && strstr(words.bytes, promise.text) != NULL;
         promises_freshness = promises_freshness || strcmp(it->name, "linearizable") == 0;
@@ -192,11 +193,11 @@ static void write_lines(struct writer *writer, double indent, const char *lines)
 }
 
 static void write_violated_checks(struct writer *writer, const struct run *run) {
-    for (const struct run_check *it = run->checks; it < run->checks + run->check_count; it++) {
+    for (const struct run_check *it = run->result->checks; it < run->result->checks + run->result->check_count; it++) {
         if (it->result.verdict == VERDICT_VIOLATED) {
             const struct rect box =
                 write_text(writer, MARK, TYPE_BODY, INK_VERMILION, phrase_of("%s is violated", it->label).text);
-            const struct named_detail detail = names_detail(run, it);
+            const struct check_detail detail = check_detail_with_names(run, it);
             draw_goal(writer->canvas, box.x - MARK, box.y + LINE / 2.0, GOAL_MISSED);
             write_lines(writer, MARK, detail.text);
         }
@@ -216,7 +217,7 @@ static void write_run(struct writer *writer, struct loaded_run *loaded, const st
         write_heading(writer, "Why");
         write_lines(writer, 0, why);
     }
-    if (loaded->goal_count + loaded->run->check_count > 0) {
+    if (loaded->goal_count + loaded->run->result->check_count > 0) {
         write_heading(writer, "Checks");
     }
     write_violated_checks(writer, loaded->run);

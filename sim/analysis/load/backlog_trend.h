@@ -12,8 +12,15 @@ enum backlog_trend {
     BACKLOG_UNKNOWN /* the growth is not clear, and a longer run would cost too much */
 };
 
-/* `backlogs` have found `growth` in the concluded run, or in its twin, which has no faults. */
-enum backlog_trend backlog_trend_find(const struct run *run, bool is_of_twin, const struct backlogs *backlogs,
+/* The answer of RERUN_LONGER_LOAD, whose context is the struct backlog_growth in question. */
+struct backlog_sighting {
+    struct backlog_growth growth;
+    double level; /* at the end, of the backlog in question */
+    uint64_t events;
+};
+
+/* `backlogs` have found `growth` in the finished run, or in its control run, which has no faults. */
+enum backlog_trend backlog_trend_find(const struct run *run, bool is_of_control, const struct backlogs *backlogs,
                                       const struct backlog_growth *growth);
 
 #endif

@@ -50,3 +50,12 @@ struct cell cells_total(const struct period_cells *period) {
 double cells_stale_share(struct stale_reads reads) {
     return reads.reads > 0 ? (double)reads.stale / (double)reads.reads : 0;
 }
+
+bool cells_lose_all_copies(const struct run_cells *cells) {
+    for (uint32_t i = NORMAL_PERIOD + 1; i < cells->period_count; i++) {
+        if (cells->periods[i].causes.loses_all_copies) {
+            return true;
+        }
+    }
+    return false;
+}

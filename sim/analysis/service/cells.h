@@ -96,7 +96,7 @@ struct run_cells {
     /* Further figures of normal operation, only in a comparison. */
     struct normal_reads normal_reads;
     double first_share;   /* of the requests that are a client's first; 0 if clients need not find a leader */
-    double stale_at_most; /* as stale_doubt_share gives it */
+    double stale_at_most; /* as requests_most_stale_share gives it */
 };
 
 void unserved_add(struct unserved_requests *sum, struct unserved_requests more);
@@ -106,5 +106,6 @@ double cell_failed_share(const struct cell *cell);        /* 0 without requests 
 struct cell cells_sum(const struct period_cells *period, uint32_t regions, int kind);
 struct cell cells_total(const struct period_cells *period); /* of all regions, and with `others` */
 double cells_stale_share(struct stale_reads reads);         /* 0 without reads */
+bool cells_lose_all_copies(const struct run_cells *cells);  /* in some period, of some data */
 
 #endif

@@ -3,6 +3,7 @@
 #include "sim/check/checks.h"
 #include "sim/judge/claims.h"
 #include "sim/machine/operation.h"
+#include "sim/run/checks/assumptions.h"
 #include "sim/scenario/places/regions.h"
 
 #include <math.h>
@@ -364,7 +365,7 @@ void choice_setting_add(struct choice_setting *setting, const struct scenario *s
 
 bool choice_meets_conditions(const struct scenario *scenario, const char *check) {
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
-        if (claims_find_broken_condition(scenario, check_find(check), scenario->workloads[i].target) != NULL) {
+        if (assumption_broken_by(scenario, check_find(check), scenario->workloads[i].target) != ASSUMES_NOTHING) {
             return false;
         }
     }

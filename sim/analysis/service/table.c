@@ -6,7 +6,6 @@
 #include "sim/analysis/time_series.h"
 #include "sim/base/memory.h"
 #include "sim/judge/pacelc.h"
-#include "sim/judge/stale_doubt.h"
 #include "sim/report/fault_words.h"
 
 #include <assert.h>
@@ -38,7 +37,7 @@ static sim_time later(sim_time a, sim_time b) {
 }
 
 static double metric_of(const struct run *run, const char *name) {
-    const uint32_t system = pacelc_system(run, 0);
+    const uint32_t system = run_called_system(run, 0);
     double value;
     const bool has_value =
         system != UINT32_MAX &&
@@ -48,16 +47,16 @@ static double metric_of(const struct run *run, const char *name) {
 
 static struct damage find_damage(const struct run *run) {
     struct damage damage = {.lost_writes = fmax(metric_of(run, "write.lost"), 0)};
-    if (pacelc_has_partition(run) && run->scenario->workload_count > 0 &&
+    if (run_has_partition(run) && run->scenario->workload_count > 0 &&
         workload_kinds[run->scenario->workloads[0].kind].family == FAMILY_REGISTERS) {
-        damage.split_keys = (double)measures_side_writes(run->measures, pacelc_system(run, 0)).split_keys;
+        damage.split_keys = (double)measures_side_writes(run->measures, run_called_system(run, 0)).split_keys;
     }
     return damage;
 }
 
 /* A leader that is cut off may keep its role, so a term ends when a higher one begins. */
 static uint32_t find_leader_region(const struct run *run, struct interval time) {
-    const uint32_t system = pacelc_system(run, 0), count = measures_leadership_count(run->measures);
+    const uint32_t system = run_called_system(run, 0), count = measures_leadership_count(run->measures);
     if (system == UINT32_MAX || !system_is_led(&run->scenario->systems[system])) {
         return CONFIG_NO_REGION;
     }
@@ -102,13 +101,13 @@ static struct interval normal_time(const struct run *run, sim_time until) {
 
 static void add_compared_figures(const struct run *run, struct interval time, struct table_measuring *measuring) {
     struct run_cells *cells = measuring->cells;
-    const uint32_t system = pacelc_system(run, 0);
+    const uint32_t system = run_called_system(run, 0);
     measuring->damage[NORMAL_PERIOD] = find_damage(run);
     cells->periods[NORMAL_PERIOD].lost_writes = measuring->damage[NORMAL_PERIOD].lost_writes;
     if (system != UINT32_MAX) {
         cells->normal_reads = measures_normal_reads(run->measures, system);
         cells->first_share = system_is_led(&run->scenario->systems[system]) ? find_first_share(run, time.from) : 0;
-        cells->stale_at_most = stale_doubt_share(run, &(struct window){.intervals = &time, .count = 1}, system);
+        cells->stale_at_most = requests_most_stale_share(run, &(struct window){.intervals = &time, .count = 1}, system);
     }
 }
 
@@ -122,7 +121,7 @@ static void measure_normal(const struct run *run, const struct run_requests *req
                            struct table_measuring *measuring) {
     const struct fault_periods *plan = &measuring->periods;
     const struct interval time = normal_time(run, until);
-    const uint32_t system = pacelc_system(run, 0);
+    const uint32_t system = run_called_system(run, 0);
     struct run_cells *cells = measuring->cells;
     normal_measure(requests, plan, time, cells->periods);
     cells->periods[NORMAL_PERIOD].leader_region = find_leader_region(run, time);

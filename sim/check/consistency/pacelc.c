@@ -22,7 +22,7 @@ const char *pacelc_else_name(enum pacelc_else label) {
 const struct pacelc_count pacelc_counts[] = {
     {"runs", offsetof(struct pacelc_evidence, runs), false},
     {"claiming_runs", offsetof(struct pacelc_evidence, claiming_runs), false},
-    {"lax_runs", offsetof(struct pacelc_evidence, lax_runs), true},
+    {"lax_runs", offsetof(struct pacelc_evidence, weak_read_runs), true},
     {"led_runs", offsetof(struct pacelc_evidence, led_runs), false},
     {"partitioned_runs", offsetof(struct pacelc_evidence, partitioned_runs), false},
     {"messages_stopped", offsetof(struct pacelc_evidence, messages_stopped), false},
@@ -242,7 +242,7 @@ static void tell_staleness(const struct pacelc_evidence *evidence, struct text *
 /* ---- Else ---- */
 
 static enum pacelc_else judge_else(const struct pacelc_evidence *evidence, struct text *why) {
-    if (evidence->lax_runs > 0 && evidence->missed == 0) {
+    if (evidence->weak_read_runs > 0 && evidence->missed == 0) {
         text_add(why, "the settings allow stale reads without a fault; none seen in %" PRIu64 " reads",
                  evidence->reads);
         return PACELC_ELSE_LATENCY;

@@ -29,9 +29,9 @@ enum {
 struct pacelc_evidence {
     double available_at;
     uint64_t runs;
-    uint64_t claiming_runs; /* in which the model claims linearizability */
-    uint64_t lax_runs;      /* in which its settings allow stale reads without a fault */
-    uint64_t led_runs;      /* in which it has one leader */
+    uint64_t claiming_runs;  /* in which the model claims linearizability */
+    uint64_t weak_read_runs; /* in which its settings allow stale reads without a fault */
+    uint64_t led_runs;       /* in which it has one leader */
     /* During partitions. */
     uint64_t partitioned_runs, messages_stopped;
     uint64_t judged_runs;                       /* in which a side fell short, or two sides were put to the test */

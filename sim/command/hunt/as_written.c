@@ -3,6 +3,7 @@
 #include "sim/base/memory.h"
 #include "sim/evaluate/evaluate.h"
 #include "sim/host/workers.h"
+#include "sim/report/run_report.h"
 #include "sim/search/trial/trial.h"
 
 #include <stdlib.h>
@@ -29,8 +30,8 @@ static bool is_judged(const struct order *order, const struct run *run, const st
     if (finding->kind != FINDING_VIOLATED) {
         return finding_kinds[finding->kind].is_of_service;
     }
-    for (const struct run_check *it = run->checks; it < run->checks + run->check_count; it++) {
-        if (run_check_is_unexpected(run, it) && strcmp(it->label, finding->subject.text) == 0) {
+    for (const struct run_check *it = run->result->checks; it < run->result->checks + run->result->check_count; it++) {
+        if (run_check_is_unexpected(it) && strcmp(it->label, finding->subject.text) == 0) {
             return judges_check(order, it);
         }
     }
@@ -43,7 +44,8 @@ static int run_as_written(void *context, uint64_t task, struct text *out) {
     const struct order *order = context;
     struct run_account *account = memory_new(1, sizeof *account);
     trial_watch();
-    struct run *run = account_execute(order->scenario, &(struct run_options){.is_lean = true}, NULL, account);
+    struct run *run = evaluate(order->scenario, &(struct run_options){.is_lean = true}, NULL);
+    run_report_take(run, account);
     for (uint32_t i = 0; i < findings_count(&account->findings, FINDING_FAILURE); i++) {
         struct run_finding finding = account->findings.items[i];
         if (phrase_ends_with(finding.detail.text, ".")) {

@@ -4,7 +4,9 @@
 #include "sim/command/base/additions.h"
 #include "sim/command/base/one_scenario.h"
 #include "sim/command/report/report.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/format/json.h"
+#include "sim/report/reasons.h"
 #include "sim/run/words/names.h"
 #include "sim/scenario/derive.h"
 
@@ -112,10 +114,10 @@ struct guess_verdict failing_judge(void *context, const struct scenario *variant
 /* A saved scenario has fixed faults, so it may fail at another time or node than the run that was reported. */
 static void tell_explanation(const struct run *run, const char *told) {
     const struct run_check *check = run_first_failure(run);
-    if (check == NULL || check->result.detail[0] == '\0') {
+    if (check == NULL || check_detail(run, check).text[0] == '\0') {
         return;
     }
-    const struct named_detail named = names_detail(run, check);
+    const struct check_detail named = check_detail_with_names(run, check);
     const char *detail = named.text, *line = strchr(detail, '\n');
     if (line != NULL && (told == NULL || strncmp(detail, told, strlen(told)) != 0)) {
         printf("  %s%.*s\n", told != NULL ? "in the saved scenario: " : "", (int)(line - detail), detail);
@@ -190,7 +192,7 @@ void failing_tell_story(const char *path, const char *told) {
                                       .stop_at_violation = true,
                                       .catches_assertions = true};
         struct report_style style = {.colour = wants_colour(stdout)};
-        struct run *run = run_execute(scenario, &options);
+        struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
         tell_explanation(run, told);
         tell_answerer(run);
         report_story(run, &style, stdout);

@@ -23,6 +23,7 @@
 #include "sim/evaluate/evaluate.h"
 #include "sim/format/output.h"
 #include "sim/host/stop.h"
+#include "sim/judge/findings/detectors.h"
 #include "sim/report/summary/summary.h"
 #include "sim/scenario/designs.h"
 #include "sim/scenario/script/script.h"

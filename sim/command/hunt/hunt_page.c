@@ -2,6 +2,7 @@
 
 #include "sim/command/base/pages/playable.h"
 #include "sim/command/hunt/unjudged.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/report/summary/summary.h"
 #include "viz/report/html_cases.h"
 
@@ -17,7 +18,8 @@ static void add_prey(const struct hunt_options *options, const struct html_prey 
     struct scenario_options reading = {.models = options->swarm->models};
     struct scenario *scenario = is_told ? scenario_read(prey->path, &reading, &errors) : NULL;
     struct run_options running = {0};
-    struct run *run = scenario != NULL && trial_reaches_end(scenario) ? run_execute(scenario, &running) : NULL;
+    struct run *run =
+        scenario != NULL && trial_reaches_end(scenario) ? evaluate(scenario, &running, &evaluation_of_rows) : NULL;
     told.run = run;
     html_hunt_prey(&told, is_first, out);
     run_free(run);

@@ -6,6 +6,7 @@
 #include "sim/format/json_write.h"
 #include "sim/measure/metric.h"
 #include "sim/report/expectation.h"
+#include "sim/report/reasons.h"
 #include "sim/report/summary/summary.h"
 #include "sim/run/words/names.h"
 
@@ -46,27 +47,27 @@ static void take_metrics(struct future *future, const struct run *run) {
 }
 
 static void take_checks(struct future *future, const struct run *run) {
-    future->checks = memory_new(run->check_count + 1, sizeof *future->checks);
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        const struct run_check *check = &run->checks[i];
+    future->checks = memory_new(run->result->check_count + 1, sizeof *future->checks);
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        const struct run_check *check = &run->result->checks[i];
         future->checks[future->check_count++] =
             (struct future_check){memory_text(check->label), check->result.verdict,
-                                  check->result.verdict == VERDICT_VIOLATED && !run_check_is_unexpected(run, check),
-                                  memory_text(names_detail(run, check).text)};
+                                  check->result.verdict == VERDICT_VIOLATED && !run_check_is_unexpected(check),
+                                  memory_text(check_detail_with_names(run, check).text)};
     }
 }
 
 static void take_expectations(struct future *future, const struct run *run) {
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        if (run->expectations[i].verdict != VERDICT_HOLDS) {
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        if (run->result->expectations[i].verdict != VERDICT_HOLDS) {
             text_add(&future->broken, "%s", future->broken.length > 0 ? "\n" : "");
-            expectation_outcome(&run->expectations[i], &future->broken);
+            expectation_outcome(&run->result->expectations[i], &future->broken);
         }
     }
 }
 
 void future_take(struct future *future, struct run *run, const char *replay) {
-    future->verdict = run->verdict;
+    future->verdict = result_verdict(run->result);
     future->trace_hash = run->trace_hash;
     take_metrics(future, run);
     take_checks(future, run);

@@ -20,16 +20,16 @@
 #include "sim/command/report/report_translations.h"
 #include "sim/evaluate/seed_sensitivity.h"
 #include "sim/format/describe.h"
-#include "sim/judge/cut_off_doubt.h"
 #include "sim/judge/findings/curable.h"
-#include "sim/judge/lack.h"
 #include "sim/judge/pacelc.h"
 #include "sim/machine/inspect/own_invariants.h"
 #include "sim/measure/evidence.h"
 #include "sim/report/answer.h"
 #include "sim/report/check_scope.h"
 #include "sim/report/expectation.h"
+#include "sim/report/metric_words.h"
 #include "sim/report/pacelc_words.h"
+#include "sim/report/reasons.h"
 #include "sim/report/story/service_story.h"
 #include "sim/run/additions.h"
 #include "sim/run/words/names.h"
@@ -93,14 +93,14 @@ void report_wrapped(FILE *to, const char *text, size_t column, size_t indent) {
 
 static const char *value_in(const struct run *run, const char *metric, const struct window *window, char *text,
                             size_t size) {
-    return window != NULL && cut_off_doubt_print(text, size, run->measures, metric, window) ? text : "-";
+    return window != NULL && metric_print_bounded(text, size, run->measures, metric, window) ? text : "-";
 }
 
 /* ---- The story ---- */
 
 static bool has_violation(const struct run *run) {
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        if (run->checks[i].result.verdict == VERDICT_VIOLATED) {
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        if (run->result->checks[i].result.verdict == VERDICT_VIOLATED) {
             return true;
         }
     }
@@ -356,7 +356,7 @@ static void report_by_workload(const struct run *run, const char *name, const st
     for (uint32_t i = 0; scenario->workload_count > 1 && i < scenario->workload_count; i++) {
         char own[256], text[NUMBER_BYTES];
         snprintf(own, sizeof own, "%s/%s", scenario->workloads[i].name, name);
-        if (cut_off_doubt_print(text, sizeof text, run->measures, own, all)) {
+        if (metric_print_bounded(text, sizeof text, run->measures, own, all)) {
             fprintf(to, "%s%s %s", shown++ == 0 ? "   " : ", ", scenario->workloads[i].name, text);
         }
     }
@@ -369,7 +369,7 @@ static void report_metrics(const struct run *run, const struct report_style *sty
     bool is_first = true;
     for (; *names != NULL; names++) {
         char text[NUMBER_BYTES];
-        if (cut_off_doubt_print(text, sizeof text, run->measures, *names, all)) {
+        if (metric_print_bounded(text, sizeof text, run->measures, *names, all)) {
             if (is_first) {
                 report_heading(style, to, heading);
             }
@@ -450,7 +450,7 @@ static const char *counted_by(const struct run_check *check) {
 /* The line of its expectation says why a check had nothing to judge. A design's violation has a section of its own. */
 static bool is_told_elsewhere(const struct run *run, const struct run_check *check) {
     const bool has_story = cause_added(run, (struct cause_question){.kind = CAUSE_OF_CHECK, .check = check}).has_story;
-    return has_story || (check->is_baseless && check->about != NULL);
+    return has_story || (check->is_vacuous && check->about != NULL);
 }
 
 static void print_check(const struct run *run, const struct run_check *check, int width,
@@ -463,25 +463,25 @@ static void print_check(const struct run *run, const struct run_check *check, in
     const char *role = check->is_claim ? "; a claim" : "";
     if (check->violation_expected) {
         role = "; a violation is expected here";
-    } else if (check->result.verdict == VERDICT_VIOLATED && !check->is_claim && !run_check_is_unexpected(run, check)) {
+    } else if (check->result.verdict == VERDICT_VIOLATED && !check->is_claim && !run_check_is_unexpected(check)) {
         role = "; follows from the expected violation";
     }
     fprintf(to, "  %s  %-*s  %s%s%s%s\n", report_verdict(check->result.verdict, style->colour),
             text_field(check->label, width), check->label, paint(style, dim), evidence, paint(style, plain), role);
-    report_detail(names_detail(run, check).text, to);
+    report_detail(check_detail_with_names(run, check).text, to);
 }
 
 static void print_all_checks(const struct run *run, const struct report_style *style, FILE *to) {
     struct text words = {0};
     size_t width = 0;
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        width = text_width(run->checks[i].label) > width ? text_width(run->checks[i].label) : width;
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        width = text_width(run->result->checks[i].label) > width ? text_width(run->result->checks[i].label) : width;
     }
     report_heading(style, to, "Checks");
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        print_check(run, &run->checks[i], (int)width, style, to);
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        print_check(run, &run->result->checks[i], (int)width, style, to);
     }
-    if (run->check_count == 0) {
+    if (run->result->check_count == 0) {
         fprintf(to, "  none: the scenario asks for none, and its models report nothing for invariants\n");
     }
     check_scope_add_unchecked(run, &words);
@@ -498,7 +498,8 @@ static void print_held_checks(const struct run *run, const struct report_style *
     struct text words = {0}, scope = {0};
     uint32_t named = 0, held = 0;
     for (int is_asked = 1; is_asked >= 0; is_asked--) {
-        for (const struct run_check *it = run->checks; it < run->checks + run->check_count; it++) {
+        for (const struct run_check *it = run->result->checks; it < run->result->checks + run->result->check_count;
+             it++) {
             if (it->result.verdict != VERDICT_HOLDS || it->was_asked != is_asked || it->about != NULL ||
                 check_scope_is_incidental(run, it)) {
                 continue;
@@ -524,8 +525,8 @@ static void print_held_checks(const struct run *run, const struct report_style *
 }
 
 static bool misses_a_bound(const struct run *run) {
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        const struct run_expectation *judged = &run->expectations[i];
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        const struct run_expectation *judged = &run->result->expectations[i];
         if (judged->expectation->kind == EXPECT_METRIC && !judged->expectation->is_effect &&
             judged->verdict == VERDICT_VIOLATED) {
             return true;
@@ -541,10 +542,11 @@ static bool is_told_by_check(const struct run *run, const struct run_expectation
         return false;
     }
     const enum verdict met = it->is_violated ? VERDICT_VIOLATED : VERDICT_HOLDS;
-    for (const struct run_check *check = run->checks; check < run->checks + run->check_count; check++) {
+    for (const struct run_check *check = run->result->checks; check < run->result->checks + run->result->check_count;
+         check++) {
         bool agrees = check->result.verdict == met;
         if (judged->verdict == VERDICT_VIOLATED) {
-            agrees = run_check_is_unexpected(run, check);
+            agrees = run_check_is_unexpected(check);
         } else if (judged->verdict == VERDICT_INCONCLUSIVE) {
             agrees = check->result.verdict == VERDICT_INCONCLUSIVE;
         }
@@ -556,7 +558,8 @@ static bool is_told_by_check(const struct run *run, const struct run_expectation
 }
 
 static void print_expectations(const struct run *run, const struct report_style *style, FILE *to) {
-    for (const struct run_expectation *it = run->expectations; it < run->expectations + run->expectation_count; it++) {
+    for (const struct run_expectation *it = run->result->expectations;
+         it < run->result->expectations + run->result->expectation_count; it++) {
         if (!style->is_whole && is_told_by_check(run, it)) {
             continue;
         }
@@ -573,16 +576,18 @@ static void print_expectations(const struct run *run, const struct report_style 
 }
 
 void report_checks(const struct run *run, const struct report_style *style, FILE *to) {
-    const char *lack = lack_of_run(run);
-    if (style->is_whole && run->expectation_count > 0) {
+    const struct phrase advice = missing_evidence_advice(run);
+    const char *lack = advice.text[0] != '\0' ? advice.text : NULL;
+    if (style->is_whole && run->result->expectation_count > 0) {
         report_heading(style, to, "Expectations");
         print_expectations(run, style, to);
     }
     if (style->is_whole) {
         print_all_checks(run, style, to);
-    } else if (run->check_count + run->expectation_count > 0 || lack != NULL) {
+    } else if (run->result->check_count + run->result->expectation_count > 0 || lack != NULL) {
         report_heading(style, to, "Checks");
-        for (const struct run_check *it = run->checks; it < run->checks + run->check_count; it++) {
+        for (const struct run_check *it = run->result->checks; it < run->result->checks + run->result->check_count;
+             it++) {
             if (it->result.verdict != VERDICT_HOLDS && !is_told_elsewhere(run, it)) {
                 print_check(run, it, 0, style, to);
             }
@@ -610,14 +615,14 @@ static void report_details(const struct run *run, const struct report_style *sty
 
 static void print_title(struct run *run, const struct report_style *style, FILE *to) {
     const struct scenario *scenario = run->scenario;
-    const bool has_several = pacelc_system(run, 1) != UINT32_MAX;
+    const bool has_several = run_called_system(run, 1) != UINT32_MAX;
     fprintf(to, "%s%s%s · seed %llu", paint(style, bold), scenario->title, paint(style, plain),
             (unsigned long long)run->seed);
-    for (uint32_t i = 0; pacelc_has_partition(run) && pacelc_system(run, i) != UINT32_MAX; i++) {
-        const struct system_config *system = &scenario->systems[pacelc_system(run, i)];
-        const struct phrase label = system->nodes > 1
-                                        ? pacelc_shown_label(pacelc_of_run(run, pacelc_system(run, i))->verdict.label)
-                                        : (struct phrase){""};
+    for (uint32_t i = 0; run_has_partition(run) && run_called_system(run, i) != UINT32_MAX; i++) {
+        const struct system_config *system = &scenario->systems[run_called_system(run, i)];
+        const struct phrase label =
+            system->nodes > 1 ? pacelc_shown_label(pacelc_of_run(run, run_called_system(run, i))->verdict.label)
+                              : (struct phrase){""};
         if (label.text[0] != '\0') {
             fprintf(to, " · PACELC%s%s: %s", has_several ? " of " : "", has_several ? system->name : "", label.text);
         }
@@ -727,7 +732,7 @@ static void print_next(const struct run *run, const struct findings *findings, c
         text_add(&next, "spacelike why%s --settings", replay + strlen(prefix));
     } else if (is_plain && (run_first_failure(run) != NULL || fails_by_finding)) {
         text_add(&next, "spacelike shrink%s", replay + strlen(prefix));
-    } else if (is_plain && run->verdict == VERDICT_HOLDS && !scenario_has_programs(run->scenario)) {
+    } else if (is_plain && result_verdict(run->result) == VERDICT_HOLDS && !scenario_has_programs(run->scenario)) {
         text_add(&next, "spacelike view%s", replay + strlen(prefix));
     } else {
         text_add(&next, "%s --verbose", replay);
@@ -745,15 +750,15 @@ static struct phrase stop_words(const struct run *run) {
 }
 
 void report_end(const struct run *run, const struct findings *findings, const char *replay, FILE *to) {
-    const bool is_as_expected = run->verdict == VERDICT_HOLDS && has_violation(run);
+    const bool is_as_expected = result_verdict(run->result) == VERDICT_HOLDS && has_violation(run);
     const struct phrase trace =
         phrase_of("%s · trace %016llx", stop_words(run).text, (unsigned long long)run->trace_hash);
     print_next(run, findings, replay, to);
     struct last_line line = last_line_of(findings, run->scenario);
     const struct run_check *violation = run_explained_violation(run);
-    if (violation != NULL && (is_as_expected || run_check_is_unexpected(run, violation))) {
+    if (violation != NULL && (is_as_expected || run_check_is_unexpected(violation))) {
         line.failure = phrase_of("%s fails", violation->label);
     }
     line.is_as_expected = is_as_expected;
-    report_last_line(is_as_expected ? VERDICT_VIOLATED : run->verdict, line, trace.text, to);
+    report_last_line(is_as_expected ? VERDICT_VIOLATED : result_verdict(run->result), line, trace.text, to);
 }

@@ -3,6 +3,7 @@
 #define SIM_COMMAND_REPORT_REPORT_H
 
 #include "sim/analysis/utilisation.h"
+#include "sim/report/run_report.h"
 
 #include <stdio.h>
 

@@ -110,7 +110,7 @@ static struct phrase else_words(const struct run *run, const struct pacelc *pace
     evidence.reads = cells->periods[NORMAL_PERIOD].stale.reads;
     evidence.stale_reads = cells->periods[NORMAL_PERIOD].stale.stale;
     const struct pacelc_verdict by_table = pacelc_judge(&evidence);
-    const bool is_alone = pacelc_system(run, 1) == UINT32_MAX; /* the table pools all systems */
+    const bool is_alone = run_called_system(run, 1) == UINT32_MAX; /* the table pools all systems */
     return phrase_of("%s", is_alone && by_table.otherwise == pacelc->verdict.otherwise ? by_table.else_why
                                                                                        : pacelc->verdict.else_why);
 }
@@ -127,9 +127,9 @@ static void show_partition(const struct pacelc *pacelc, FILE *to) {
 }
 
 void report_pacelc(struct run *run, const struct report_style *style, FILE *to) {
-    for (uint32_t i = 0; pacelc_system(run, i) != UINT32_MAX; i++) {
-        uint32_t system = pacelc_system(run, i);
-        if (!pacelc_has_partition(run) || run->scenario->systems[system].nodes < 2) {
+    for (uint32_t i = 0; run_called_system(run, i) != UINT32_MAX; i++) {
+        uint32_t system = run_called_system(run, i);
+        if (!run_has_partition(run) || run->scenario->systems[system].nodes < 2) {
             continue;
         }
         const struct pacelc *pacelc = pacelc_of_run(run, system);

@@ -56,7 +56,7 @@ void report_put_account(const struct run *run, const struct run_account *account
     struct choice *choice = choice_of_run(run, account);
     choice_put_service(choice, json);
     findings_put(&account->findings, json);
-    findings_put_alarms(&account->findings, run->verdict, json);
+    findings_put_alarms(&account->findings, result_verdict(run->result), json);
     choice_free(choice);
 }
 

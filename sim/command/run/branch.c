@@ -8,8 +8,9 @@
 #include "sim/command/base/terminal/progress.h"
 #include "sim/command/report/branch_show.h"
 #include "sim/command/report/state.h"
+#include "sim/evaluate/branches.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/host/stop.h"
-#include "sim/judge/unchanged.h"
 #include "sim/report/summary/summary.h"
 #include "sim/run/branch.h"
 #include "sim/run/crash.h"
@@ -108,7 +109,6 @@ static void collect_branch(void *context, struct run *run, uint32_t branch) {
     }
     telling->finished = branch + 1;
     replay_of(telling->branching, run->scenario, branch, &replay);
-    unchanged_confirm_effects(run);
     future_take(&telling->futures[branch], run, telling->branching->json ? replay.bytes : NULL);
     text_free(&replay);
 }
@@ -175,7 +175,8 @@ static enum exit_status run_at(const struct branching *branching, const struct s
     replay_of(branching, base, 0, &replay);
     crash_replay(replay.bytes);
     text_free(&replay);
-    struct run *run = run_prepare(base, &branching->options);
+    struct run *run = evaluation_begin(base, &branching->options,
+                                       &(struct evaluation_plan){.skips_findings = true, .confirms_effects = true});
     run_until(run, at);
     enum exit_status status = EXIT_HELD;
     if (branching->branch_count > 0) {

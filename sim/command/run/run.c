@@ -13,15 +13,16 @@
 #include "sim/command/report/report_summary.h"
 #include "sim/command/run/added_outputs.h"
 #include "sim/command/run/branch.h"
+#include "sim/command/run/control_process.h"
 #include "sim/command/run/run_script.h"
-#include "sim/command/run/twin_process.h"
+#include "sim/diagnose/limiting_setting.h"
 #include "sim/evaluate/evaluate.h"
 #include "sim/evaluate/seed_sensitivity.h"
 #include "sim/format/output.h"
 #include "sim/host/stop.h"
-#include "sim/judge/unchanged.h"
 #include "sim/machine/inspect/step_watcher.h"
 #include "sim/machine/outside.h"
+#include "sim/report/reasons.h"
 #include "sim/report/summary/summary.h"
 #include "sim/report/summary/summary_pages.h"
 #include "sim/run/crash.h"
@@ -54,11 +55,11 @@ struct arguments {
 /* The run, and the same one without --set. */
 struct run_results {
     struct run_account account, unchanged_account;
-    struct fullness fullness;
-    struct run *unchanged;         /* NULL: not compared */
-    struct scenario *without;      /* its scenario */
-    struct accountant *accountant; /* until the account is finished */
-    struct twin_process twin;
+    const struct arguments *arguments;
+    struct run_options options; /* before the run adds its own */
+    struct run *unchanged;      /* NULL: not compared */
+    struct scenario *without;   /* its scenario */
+    struct control_process control;
     double wall_s;
     int deterministic; /* -1: not checked */
     struct text replay;
@@ -104,9 +105,10 @@ static bool has_summary(const char *folder) {
 /* The text no longer says that --set has changed it. So it must not expect the effects that the change has removed. */
 static void add_scenario_as_run(const struct run *run, struct text *out) {
     cJSON *tree = derive_tree(run->scenario), *expect = cJSON_GetObjectItemCaseSensitive(tree, "expect");
-    for (uint32_t i = run->expectation_count; i-- > 0;) {
-        if (run->expectations[i].is_gone) {
-            cJSON_DeleteItemFromArray(expect, (int)(run->expectations[i].expectation - run->scenario->expectations));
+    for (uint32_t i = run->result->expectation_count; i-- > 0;) {
+        if (run->result->expectations[i].is_gone) {
+            cJSON_DeleteItemFromArray(expect,
+                                      (int)(run->result->expectations[i].expectation - run->scenario->expectations));
         }
     }
     derive_set_seed(tree, run->scenario->seed);
@@ -181,11 +183,11 @@ static enum exit_status write_page(struct run *run, const struct arguments *argu
     struct text page = {0};
     struct html_source source = {.run = run,
                                  .account = &results->account,
-                                 .fullness = &results->fullness,
+                                 .fullness = &run->analysis->fullness,
                                  .origin = page_origin_of(results->replay.bytes, results->wall_s),
                                  .skips_replays = stop_signal() != 0};
     const struct phrase last_words =
-        phrase_of("stopped while the page was drawn; the verdict: %s\n", verdict_name(run->verdict));
+        phrase_of("stopped while the page was drawn; the verdict: %s\n", verdict_name(result_verdict(run->result)));
     fflush(stdout);
     stop_abruptly(last_words.text);
     html_report(&source, &page);
@@ -211,7 +213,7 @@ static enum exit_status show(struct run *run, const struct run_results *results,
     struct text summary = {0};
     struct text members = {0};
     struct json_writer json = {.out = &members, .is_part = true};
-    summary_add_fullness(run, &results->fullness, &json);
+    summary_add_fullness(run, &run->analysis->fullness, &json);
     report_put_account(run, &results->account, &json);
     added_outputs_conclude(&arguments->added, run, &json);
     const bool has_report = !arguments->added.demands.replaces_report;
@@ -224,7 +226,7 @@ static enum exit_status show(struct run *run, const struct run_results *results,
         summary_json(run, replay, &host, &summary);
     }
     /* Faults are exported from runs that fail, too; a script that saves them should go on. */
-    enum exit_status status = has_report ? exit_of_verdict(run->verdict) : EXIT_HELD;
+    enum exit_status status = has_report ? exit_of_verdict(result_verdict(run->result)) : EXIT_HELD;
     const bool prints_report = !arguments->json && has_report && (arguments->transcript == NULL || arguments->verbose);
     if (run->player != NULL && !prints_report) {
         run_script_tell_problems(run);
@@ -239,7 +241,7 @@ static enum exit_status show(struct run *run, const struct run_results *results,
                                      .unchanged = results->unchanged,
                                      .unchanged_account = &results->unchanged_account,
                                      .account = &results->account,
-                                     .fullness = &results->fullness,
+                                     .fullness = &run->analysis->fullness,
                                      .luck = &arguments->luck,
                                      .metrics = run->options.metrics,
                                      .print_added = added_outputs_report,
@@ -276,29 +278,35 @@ static enum exit_status show(struct run *run, const struct run_results *results,
     return status;
 }
 
-/*
- * Repeats the run without --set, for comparison. Returns NULL if the comparison would not be shown, or would take too
- * long, unless the verdict depends on it.
- */
-static struct run *run_unchanged(const struct run *changed, const struct arguments *arguments,
-                                 struct run_options options, struct run_results *results) {
-    const struct scenario *scenario = changed->scenario;
+/* The report compares the run with the same one without --set, unless that would take too long. */
+static bool shows_unchanged(const struct run *changed, const struct run_results *results) {
+    const struct arguments *arguments = results->arguments;
     const bool has_report = notes_stream(arguments) == stdout && (arguments->transcript == NULL || arguments->verbose);
-    const bool is_shown = scenario->is_changed && has_report && results->wall_s <= LONGEST_COMPARISON_S;
-    if (outside_has_given_up(changed->cluster) || (!is_shown && !run_has_gone_effect(changed))) {
-        return NULL;
+    return changed->scenario->is_changed && has_report && results->wall_s <= LONGEST_COMPARISON_S;
+}
+
+/* Makes that run, and keeps it for the report. The verdict may depend on it too. */
+static enum rerun_end find_unchanged(void *context, const struct run *changed, const struct run **unchanged) {
+    struct run_results *results = context;
+    if (stop_signal() == 0 && changed->player == NULL && !outside_has_given_up(changed->cluster)) {
+        results->without = scenario_unchanged(changed->scenario, &changed->scenario->seed);
     }
-    results->without = scenario_unchanged(scenario, &scenario->seed);
-    if (results->without == NULL) {
-        return NULL;
+    if (results->without != NULL) {
+        struct run_options options = results->options;
+        options.is_lean = true;
+        options.skips_claims = true;
+        results->unchanged =
+            evaluate(results->without, &options, &(struct evaluation_plan){.setting = &changed->analysis->setting});
+        run_report_take(results->unchanged, &results->unchanged_account);
+        progress_clear();
     }
-    options.is_lean = true;
-    options.skips_claims = true;
-    struct choice_setting setting = {0};
-    choice_setting_add(&setting, scenario);
-    struct run *run = account_execute(results->without, &options, &setting, &results->unchanged_account);
-    progress_clear();
-    return run;
+    if (stop_signal() != 0) {
+        run_free(results->unchanged);
+        results->unchanged = NULL;
+        return RERUN_INTERRUPTED;
+    }
+    *unchanged = results->unchanged;
+    return results->unchanged != NULL ? RERUN_RAN : RERUN_IMPOSSIBLE;
 }
 
 /* Prints a command that repeats the run up to this point. */
@@ -352,23 +360,13 @@ static _Noreturn void end_by_assertion(struct run *run, const struct arguments *
     crash_end_by_assertion(run->cluster);
 }
 
-/* Some checks take further runs. If those are interrupted, a violation may pass as excused. */
-static void conclude(struct run *run) {
-    run_conclude(run);
-    for (uint32_t i = 0; i < run->unchecked_count && stop_signal() != 0 && !run->was_stopped; i++) {
-        if (run->unchecked[i].is_excused && run->verdict == VERDICT_HOLDS) {
-            run->verdict = VERDICT_INCONCLUSIVE;
-        }
-    }
-}
-
 static bool watch_own_run(void *context, const struct run_progress *progress) {
     struct run_results *results = context;
     if (results->brief_words[0].length == 0) { /* later runs take the options of this one */
         results->so_far = progress->so_far;
     }
     if (progress->so_far.failed > 0) {
-        twin_process_begin(&results->twin);
+        control_process_begin(&results->control);
     }
     return stopped_watch_run(NULL, progress);
 }
@@ -392,7 +390,7 @@ static void prepare_brief(const struct run *run, const struct arguments *argumen
     }
     if (is_checked) {
         const struct run_check *failure = run_first_failure(run);
-        text_add(words, "\nchecks and expectations up to there: %s%s%s", verdict_name(run->verdict),
+        text_add(words, "\nchecks and expectations up to there: %s%s%s", verdict_name(result_verdict(run->result)),
                  failure != NULL ? ", first " : "", failure != NULL ? failure->label : "");
     }
     text_add(words, "\nrun instead: ");
@@ -436,10 +434,9 @@ static void take_failing_seed(struct scenario *scenario, const struct luck *luck
 
 /* A transcript is printed while the run goes on, so its seed is chosen before. */
 static void choose_seed(struct scenario *scenario, struct arguments *arguments, struct run_options options) {
-    struct run_finding failure;
     options.is_lean = options.catches_assertions = true;
     single_expect_crash(scenario, arguments->sets, arguments->set_count, &options);
-    struct run *run = account_judge(scenario, &options, &failure);
+    struct run *run = evaluate(scenario, &options, NULL);
     try_other_seeds(run, arguments);
     progress_clear();
     run_free(run);
@@ -493,7 +490,6 @@ static struct run *start_nodes(const struct scenario *scenario, const struct arg
     options.is_lean = !needs_operations(arguments);
     options.series_width = options.is_lean ? report_series_width(scenario, stdout) : 0;
     options.catches_assertions = true;
-    options.names_limits = true;
     options.progress = watch_own_run;
     options.progress_context = results;
     options.watch = arguments->transcript != NULL ? transcript_watch : NULL;
@@ -501,7 +497,9 @@ static struct run *start_nodes(const struct scenario *scenario, const struct arg
     additions_act((struct command_moment){.kind = MOMENT_RUN_BEGINS});
     stop_watch();
     stop_abruptly("stopped while the nodes were starting; nothing was simulated\n");
-    struct run *run = account_prepare(scenario, &options, NULL, &results->account, &results->accountant);
+    const struct evaluation_plan plan = {
+        .confirms_effects = true, .find_unchanged = find_unchanged, .context = results};
+    struct run *run = evaluation_begin(scenario, &options, &plan);
     stop_abruptly(NULL);
     return run;
 }
@@ -509,7 +507,7 @@ static struct run *start_nodes(const struct scenario *scenario, const struct arg
 static enum exit_status simulate(struct run *run, const struct arguments *arguments, struct run_results *results) {
     added_outputs_watch(&arguments->added, run);
     if (arguments->transcript == NULL && !arguments->added.demands.needs_operations) {
-        twin_process_branch(&results->twin, run, results->accountant);
+        control_process_branch(&results->control, run);
     }
     if (!run->was_stopped) {
         run_until(run, run->scenario->duration);
@@ -523,7 +521,7 @@ static enum exit_status simulate(struct run *run, const struct arguments *argume
 
 static void judge(struct run *run, const struct arguments *arguments, struct run_results *results) {
     prepare_brief(run, arguments, false, results);
-    conclude(run);
+    evaluation_judge_rows(run);
     prepare_brief(run, arguments, true, results);
     progress_clear();
     if (cluster_failed_assertion(run->cluster) != NULL) {
@@ -532,30 +530,21 @@ static void judge(struct run *run, const struct arguments *arguments, struct run
     run->options.catches_assertions = false; /* further runs take these options */
 }
 
-static void compare_with_twin(struct run_results *results) {
-    account_finish(results->accountant, &results->fullness);
-    twin_process_end(&results->twin);
-}
-
-static void compare_with_unchanged(struct run *run, const struct arguments *arguments,
-                                   const struct run_options *options, struct run_results *results) {
-    if (stop_signal() == 0 && run->player == NULL) {
-        results->unchanged = run_unchanged(run, arguments, *options, results);
+static void explain(struct run *run, struct run_results *results) {
+    evaluation_finish(run);
+    control_process_end(&results->control);
+    diagnose_limits(run);
+    run_report_take(run, &results->account);
+    const struct run *unchanged;
+    if (results->without == NULL && shows_unchanged(run, results)) {
+        find_unchanged(results, run, &unchanged);
+        crash_about(run->cluster);
     }
-    if (stop_signal() != 0) {
-        run_free(results->unchanged);
-        results->unchanged = NULL;
-        unchanged_doubt_effects(run);
-    }
-    crash_about(run->cluster);
-    run_confirm_gone_effects(run, results->unchanged);
-    account_renew_verdict(run, &results->account);
 }
 
 static void clean_up(struct run *run, struct run_results *results) {
     run_free(results->unchanged);
     scenario_free(results->without);
-    fullness_free(&results->fullness);
     text_free(&results->replay);
     stop_when_overdue(NULL);
     text_free(&results->brief_words[0]);
@@ -570,6 +559,8 @@ static enum exit_status run_scenario(const struct scenario *scenario, struct arg
                                      const struct run_options *options) {
     struct run_results *results = memory_new(1, sizeof *results);
     results->deterministic = -1;
+    results->arguments = arguments;
+    results->options = *options;
     single_expect_crash(scenario, arguments->sets, arguments->set_count, options);
     enum exit_status status = arguments->check_determinism ? check_determinism(scenario, options, results) : EXIT_HELD;
     const double start = wall_seconds();
@@ -577,8 +568,7 @@ static enum exit_status run_scenario(const struct scenario *scenario, struct arg
     status = exit_worse(status, simulate(run, arguments, results));
     judge(run, arguments, results);
     results->wall_s = wall_seconds() - start;
-    compare_with_twin(results);
-    compare_with_unchanged(run, arguments, options, results);
+    explain(run, results);
     if (!try_other_seeds(run, arguments)) {
         status = exit_worse(status, report_all(run, results, arguments));
     }

@@ -84,8 +84,9 @@ static enum exit_status show_bug(const char *name) {
     if (scenario == NULL) {
         return EXIT_OWN_FAULT;
     }
-    struct run *run = run_execute(scenario, &(struct run_options){.keep_probes = true, .stop_at_violation = true});
-    const enum exit_status status = exit_of_verdict(run->verdict);
+    struct run *run =
+        evaluate(scenario, &(struct run_options){.keep_probes = true, .stop_at_violation = true}, &evaluation_of_rows);
+    const enum exit_status status = exit_of_verdict(result_verdict(run->result));
     struct sentence sentence;
     if (sentence_of_goals(run, &sentence)) {
         printf("%s: a voter crashes, forgets its vote, and votes again.\n", sentence.lead.text);

@@ -3,6 +3,7 @@
 #include "sim/command/base/picture_options.h"
 #include "sim/command/report/report_translations.h"
 #include "sim/command/sweep/comparison.h"
+#include "sim/diagnose/limiting_setting.h"
 #include "sim/study/choice/enough_seeds.h"
 
 #include <stdlib.h>
@@ -40,21 +41,21 @@ bool comparison_vary_designs(struct sweeping *sweeping) {
     return true;
 }
 
-static struct run *execute(void *context, const struct scenario *scenario, const struct run_options *options) {
+static void adjust(void *context, struct run_options *options, struct evaluation_plan *plan) {
     const struct choice_part *part = context;
-    struct run_options compared = *options;
-    compared.is_compared = true;
-    compared.names_limits = scenario->seed == 1; /* further runs for every seed would take too long */
-    if (!part->is_lean) {
-        return account_execute_compared(scenario, &compared, &part->choice->setting, &part->figures->account);
-    }
-    compared.is_lean = true;
-    return account_execute(scenario, &compared, &part->choice->setting, &part->figures->account);
+    options->is_compared = true;
+    options->is_lean |= part->is_lean;
+    plan->skips_findings = false;
+    plan->setting = &part->choice->setting;
+    plan->measures_periods = !part->is_lean;
 }
 
 static void write_figures(void *context, struct run *run, struct text *out) {
     const struct choice_part *part = context;
-    account_renew_verdict(run, &part->figures->account);
+    if (run->seed == 1) { /* further runs for every seed would take too long */
+        diagnose_limits(run);
+    }
+    run_report_take(run, &part->figures->account);
     if (part->is_lean) {
         run_figures_of_lean(run, part->figures);
     } else {
@@ -122,11 +123,11 @@ bool comparison_attach_choice(struct comparison *comparison, struct sweeping *sw
     comparison->reads_and_writes = true;
     for (uint32_t i = 0; i < count; i++) {
         struct choice_part *part = &comparison->parts[i];
-        *part = (struct choice_part){
-            .choice = choice,
-            .first_row = choice->row_count,
-            .figures = &comparison->figures,
-            .attachment = {sizeof(struct run_figures), execute, write_figures, take_figures, part}};
+        *part =
+            (struct choice_part){.choice = choice,
+                                 .first_row = choice->row_count,
+                                 .figures = &comparison->figures,
+                                 .attachment = {sizeof(struct run_figures), adjust, write_figures, take_figures, part}};
         for (uint64_t point = 0; point < grid_point_count(&sweepings[i].grid); point++) {
             struct text errors = {0};
             struct scenario *scenario = sweep_read(&sweepings[i].options, point, &errors);

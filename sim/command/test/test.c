@@ -12,13 +12,14 @@
 #include "sim/command/base/terminal/progress.h"
 #include "sim/command/test/job.h"
 #include "sim/command/test/test_results.h"
+#include "sim/diagnose/limiting_setting.h"
 #include "sim/evaluate/evaluate.h"
 #include "sim/evaluate/seed_sensitivity.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
-#include "sim/judge/lack.h"
-#include "sim/judge/unchanged.h"
+#include "sim/judge/expectations.h"
 #include "sim/report/expectation.h"
+#include "sim/report/reasons.h"
 #include "sim/report/story/steps_words.h"
 #include "sim/report/summary/summary.h"
 #include "sim/run/crash.h"
@@ -187,32 +188,32 @@ static bool is_told_by_check(const struct run *run, const struct run_expectation
     struct text words = {0};
     bool is_told = false;
     expectation_outcome(judged, &words);
-    for (const struct run_check *it = run->checks; it < run->checks + run->check_count; it++) {
+    for (const struct run_check *it = run->result->checks; it < run->result->checks + run->result->check_count; it++) {
         const bool is_open = judged->verdict == VERDICT_INCONCLUSIVE && it->result.verdict == VERDICT_INCONCLUSIVE &&
                              judged->expectation->kind == EXPECT_CHECK && judged->expectation->about == NULL &&
                              text_is_same(it->name, judged->expectation->subject);
-        is_told = is_told || is_open || (run_check_is_unexpected(run, it) && strcmp(it->label, words.bytes) == 0);
+        is_told = is_told || is_open || (run_check_is_unexpected(it) && strcmp(it->label, words.bytes) == 0);
     }
     text_free(&words);
     return is_told;
 }
 
 static void add_failures(const struct run *run, const struct findings *findings, struct text *out) {
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        bool is_left = run->options.is_one_of_many && run->expectations[i].expectation->kind == EXPECT_SOMETIMES;
-        if (run->expectations[i].verdict != VERDICT_HOLDS && !is_left &&
-            !is_told_by_check(run, &run->expectations[i])) {
-            text_add(out, "%s: ", verdict_name(run->expectations[i].verdict));
-            expectation_outcome(&run->expectations[i], out);
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        const bool is_left = run->result->expectations[i].weight == WEIGHT_DEFERRED;
+        if (run->result->expectations[i].verdict != VERDICT_HOLDS && !is_left &&
+            !is_told_by_check(run, &run->result->expectations[i])) {
+            text_add(out, "%s: ", verdict_name(run->result->expectations[i].verdict));
+            expectation_outcome(&run->result->expectations[i], out);
             text_add(out, "\n");
         }
     }
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        const struct run_check *check = &run->checks[i];
-        if (run_check_is_unexpected(run, check) || ((check->was_asked || check_find(check->name)->must_decide) &&
-                                                    check->result.verdict == VERDICT_INCONCLUSIVE)) {
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        const struct run_check *check = &run->result->checks[i];
+        if (run_check_is_unexpected(check) || ((check->was_asked || check_find(check->name)->must_decide) &&
+                                               check->result.verdict == VERDICT_INCONCLUSIVE)) {
             text_add(out, "%s: %s\n%s%s", check->label, verdict_name(check->result.verdict),
-                     names_detail(run, check).text, check->result.detail[0] != '\0' ? "\n" : "");
+                     check_detail_with_names(run, check).text, check_detail(run, check).text[0] != '\0' ? "\n" : "");
         }
     }
     for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
@@ -220,9 +221,9 @@ static void add_failures(const struct run *run, const struct findings *findings,
             text_add(out, "%s: %s\n", finding_kinds[it->kind].name, finding_words(it).text);
         }
     }
-    const char *lack = lack_of_run(run);
-    if (lack != NULL) {
-        text_add(out, "%s\n", lack);
+    const struct phrase advice = missing_evidence_advice(run);
+    if (advice.text[0] != '\0') {
+        text_add(out, "%s\n", advice.text);
     }
 }
 
@@ -259,12 +260,11 @@ static enum exit_status review_script(const struct test_point *point, struct sce
 
 static struct run *judge_seed(const struct scenario *scenario, const struct run_options *options,
                               struct run_account *account) {
-    struct run *run = account_execute(scenario, options, NULL, account);
-    if (cluster_failed_assertion(run->cluster) == NULL && run_has_gone_effect(run)) {
-        unchanged_confirm_effects(run);
-        crash_about(run->cluster);
-        account_renew_verdict(run, account);
+    struct run *run = evaluate(scenario, options, &(struct evaluation_plan){.confirms_effects = true});
+    if (!options->is_one_of_many) {
+        diagnose_limits(run);
     }
+    run_report_take(run, account);
     return run;
 }
 
@@ -305,7 +305,6 @@ static enum exit_status run_scenario_point(const struct test *test, const struct
     struct run_options options = {.is_one_of_many = point->has_seed,
                                   .leaves_own_seeds = point->has_seed,
                                   .is_lean = true,
-                                  .names_limits = !point->has_seed,
                                   .catches_assertions = true};
     struct run_account *account = memory_new(1, sizeof *account);
     struct run *run = judge_seed(scenario, &options, account);
@@ -320,7 +319,7 @@ static enum exit_status run_scenario_point(const struct test *test, const struct
     add_case_results(test, point, run, account, &results);
     /* Each seed has another moment of a loss, so each needs its own scenario. */
     const uint32_t seeds = is_loss(point) && !point->has_seed && !with_hash ? CASE_USUAL_SEEDS : 1;
-    for (uint32_t i = 1; i < seeds && run->verdict == VERDICT_HOLDS; i++) {
+    for (uint32_t i = 1; i < seeds && result_verdict(run->result) == VERDICT_HOLDS; i++) {
         struct scenario *next = test_read_scenario(point, true, scenario->seed + 1, NULL);
         if (next != NULL) {
             run_free(run);
@@ -330,7 +329,7 @@ static enum exit_status run_scenario_point(const struct test *test, const struct
             add_case_results(test, point, run, account, &results);
         }
     }
-    enum exit_status status = exit_of_verdict(run->verdict);
+    enum exit_status status = exit_of_verdict(result_verdict(run->result));
     const struct failed_assertion *failed = cluster_failed_assertion(run->cluster);
     if (failed != NULL) {
         status = EXIT_OWN_FAULT;
@@ -367,8 +366,8 @@ static enum exit_status run_seed_of_share(const struct test_point *point, uint64
     }
     const struct expectation *expectation = &scenario->expectations[point->expectation];
     struct run_options options = {.skips_claims = true};
-    struct run *run = run_execute(scenario, &options);
-    *is_kept = run_judge_check(run, expectation) == VERDICT_HOLDS;
+    struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
+    *is_kept = expectation_verdict_in(run, expectation) == VERDICT_HOLDS;
     run_free(run);
     scenario_free(scenario);
     return EXIT_HELD;

@@ -6,7 +6,6 @@
 #include "sim/command/view/view.h"
 #include "sim/evaluate/evaluate.h"
 #include "sim/format/output.h"
-#include "sim/judge/unchanged.h"
 #include "sim/machine/inspect/step_watcher.h"
 #include "sim/run/crash.h"
 #include "sim/search/why/turning_point.h"
@@ -111,22 +110,20 @@ static void execute(struct viewed *viewed) {
                                   .watches_logs = true, /* for what led to a violation */
                                   .keep_probes = viewed->scenario->design != NULL /* for its steps */};
     single_expect_crash(viewed->scenario, viewed->sets, viewed->set_count, &options);
-    struct accountant *accountant;
     viewed->account = memory_new(1, sizeof *viewed->account);
-    viewed->run = account_prepare(viewed->scenario, &options, NULL, viewed->account, &accountant);
+    viewed->run = evaluation_begin(viewed->scenario, &options, &(struct evaluation_plan){.confirms_effects = true});
     if ((needs_of(viewed) & PICTURE_SHOWS_STAGE) != 0) {
         viewed->stage_log = stage_log_new(viewed->run);
     }
     run_until(viewed->run, viewed->scenario->duration);
-    run_conclude(viewed->run);
+    evaluation_judge_rows(viewed->run);
     if (cluster_failed_assertion(viewed->run->cluster) != NULL) {
         end_by_assertion(viewed);
     }
     viewed->run->options.catches_assertions = false; /* other runs take these options */
-    account_finish(accountant, NULL);
-    unchanged_confirm_effects(viewed->run);
+    evaluation_finish(viewed->run);
     viewed->facts = facts_of_run(viewed->run);
-    account_renew_verdict(viewed->run, viewed->account);
+    run_report_take(viewed->run, viewed->account);
     facts_take_account(viewed->facts, viewed->run, viewed->account);
     place_words_in_facts(viewed->facts);
     progress_clear();

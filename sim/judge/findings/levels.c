@@ -3,6 +3,7 @@
 #include "sim/judge/findings/detectors.h"
 
 #include "sim/check/progress/progress.h"
+#include "sim/measure/metric_name.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -10,33 +11,24 @@
 
 /* ---- What a scenario expects ---- */
 
-bool metric_has_word(const char *metric, const char *words) {
-    for (const char *at = metric; *at != '\0';) {
-        const size_t length = strcspn(at, "./");
-        if (text_has_word(words, phrase_of("%.*s", (int)length, at).text)) {
-            return true;
-        }
-        at += length + (at[length] != '\0');
-    }
-    return false;
-}
-
 /* A bound expects trouble if a perfect run would miss it. Any bound on a loss says how much is acceptable. */
 static bool expects_trouble(const struct expectation *goal) {
-    if (goal->has_equal || phrase_ends_with(goal->subject, ".lost")) {
+    if (goal->has_equal || metric_name_of(goal->subject).last == METRIC_LOST) {
         return !expectation_allows(goal, metric_more_is_better(goal->subject) ? 1 : 0) ||
                (goal->has_high && goal->high > 0);
     }
     return metric_more_is_better(goal->subject) ? goal->has_high : goal->has_low;
 }
 
-static bool is_expected(const struct scenario *scenario, const char *expected_by) {
+static bool is_expected(const struct scenario *scenario, enum finding_kind kind) {
+    const struct finding_description *row = &finding_kinds[kind];
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {
         const struct expectation *goal = &scenario->expectations[i];
-        if (goal->kind == EXPECT_CHECK && goal->is_violated && text_has_word(expected_by, goal->subject)) {
+        if (goal->kind == EXPECT_CHECK && goal->is_violated && text_has_word(row->expected_by, goal->subject)) {
             return true;
         }
-        if (goal->kind == EXPECT_METRIC && metric_has_word(goal->subject, expected_by) && expects_trouble(goal)) {
+        if (goal->kind == EXPECT_METRIC && metric_has_word(goal->subject, row->expected_by_metrics) &&
+            expects_trouble(goal)) {
             return true;
         }
     }
@@ -66,7 +58,7 @@ static bool is_serious(const struct run *run, const struct run_finding *finding)
 static bool fails_unexpected(const struct run *run, const struct run_finding *finding) {
     const char *expected_by = finding_kinds[finding->kind].expected_by;
     return expected_by != NULL && !run->was_stopped && is_serious(run, finding) &&
-           !is_expected(run->scenario, expected_by);
+           !is_expected(run->scenario, finding->kind);
 }
 
 /* ---- "allow" and "deny" ---- */
@@ -107,12 +99,12 @@ static bool is_allowed(const struct scenario *scenario, enum finding_kind kind) 
 
 bool levels_tolerate(const struct scenario *scenario, enum finding_kind kind) {
     const char *expected_by = finding_kinds[kind].expected_by;
-    return is_allowed(scenario, kind) || (expected_by != NULL && is_expected(scenario, expected_by));
+    return is_allowed(scenario, kind) || (expected_by != NULL && is_expected(scenario, kind));
 }
 
 bool levels_accept(const struct scenario *scenario, enum finding_kind kind) {
     assert(finding_kinds[kind].expected_by != NULL);
-    return is_allowed(scenario, kind) || is_expected(scenario, finding_kinds[kind].expected_by);
+    return is_allowed(scenario, kind) || is_expected(scenario, kind);
 }
 
 static bool is_denied(const struct scenario *scenario, const struct run_finding *finding) {
@@ -130,15 +122,13 @@ static int compare_findings(const void *a, const void *b) {
     return finding_compare(a, b);
 }
 
-bool levels_apply(const struct run *run, struct findings *findings) {
+void levels_apply(const struct run *run, struct findings *findings) {
     const struct scenario *scenario = run->scenario;
-    bool has_failure = false;
     for (struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
         if (it->is_only_in_twin || is_allowed(scenario, it->kind) || (it->is_avoided && !is_denied(scenario, it))) {
             it->level = FINDING_NOTE;
         } else if (is_denied(scenario, it) || (fails_unexpected(run, it) && !run->options.is_compared)) {
             it->level = FINDING_FAILURE;
-            has_failure = true;
         } else if (it->kind == FINDING_NEEDLESS_FAILOVER && it->most == 1) {
             it->level = FINDING_NOTE;
         } else if (fails_unexpected(run, it)) { /* it is the price of this design, and others may remain */
@@ -146,5 +136,4 @@ bool levels_apply(const struct run *run, struct findings *findings) {
         }
     }
     qsort(findings->items, findings->count, sizeof findings->items[0], compare_findings);
-    return has_failure;
 }

@@ -1,6 +1,7 @@
 #include "sim/judge/findings/missing.h"
 
 #include "sim/analysis/design_facts.h"
+#include "sim/analysis/requests.h"
 #include "sim/check/progress/majority.h"
 #include "sim/judge/findings/missing_need.h"
 #include "sim/machine/disk/long_boot.h"

@@ -3,8 +3,8 @@
 
 #include "sim/analysis/additions.h"
 #include "sim/evaluate/evaluate.h"
-#include "sim/judge/covered_loss.h"
 #include "sim/judge/pacelc.h"
+#include "sim/judge/rules/rules.h"
 #include "sim/machine/disk/copy.h"
 #include "sim/run/checks/claimed.h"
 #include "sim/scenario/model_traits.h"
@@ -18,8 +18,8 @@ static double value_of(const struct run *run, const char *metric) {
 
 /* Such an expectation has looked for hidden losses already. */
 static bool passes_as_durable(const struct run *run) {
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        const struct run_expectation *judged = &run->expectations[i];
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        const struct run_expectation *judged = &run->result->expectations[i];
         const struct expectation *goal = judged->expectation;
         const bool is_check = goal->kind == EXPECT_CHECK && text_is_same(goal->subject, "no-lost-writes");
         const bool is_bound = goal->kind == EXPECT_METRIC && phrase_ends_with(goal->subject, "write.lost");
@@ -47,12 +47,12 @@ bool account_fails_on(const struct scenario *scenario, enum finding_kind loss) {
 }
 
 static bool add_lost_writes(const struct run *run, struct findings *findings) {
-    if (run->has_outlived_product) {
+    if ((run->result->validity.reason.code == REASON_OUTLIVES_PRODUCT)) {
         return false;
     }
     struct run_finding finding = {.kind = FINDING_WRITES_LOST, .most = value_of(run, "write.lost")};
-    struct covered_loss covered;
-    if (finding.most == 0 && !passes_as_durable(run) && covered_loss_count(run, &covered) && covered.writes > 0) {
+    struct hidden_loss covered;
+    if (finding.most == 0 && !passes_as_durable(run) && hidden_loss_count(run, &covered) && covered.writes > 0) {
         finding.most = covered.writes;
         finding.detail = phrase_of("later writes hide the loss, unless clients stop at the fault at %s",
                                    phrase_clock(covered.stop).text);
@@ -80,11 +80,11 @@ static bool has_final_crash(const struct run *run) {
 }
 
 /* What a node sent before its crash still arrives, so a run seldom shows the loss of a write without a second copy. */
-static struct phrase find_risk(const struct inquiry *inquiry) {
-    const struct scenario *scenario = inquiry->run->scenario;
+static struct phrase find_risk(const struct analysis *analysis) {
+    const struct scenario *scenario = analysis->run->scenario;
     bool is_touched = false;
-    for (uint32_t i = 1; i < inquiry->cells->period_count; i++) {
-        const struct period_cells *period = &inquiry->cells->periods[i];
+    for (uint32_t i = 1; i < analysis->cells.period_count; i++) {
+        const struct period_cells *period = &analysis->cells.periods[i];
         if (period->causes.loses_a_quorum) {
             return phrase_of("as many nodes lose data as a write waits for, so acknowledged writes can be lost");
         }
@@ -94,7 +94,7 @@ static struct phrase find_risk(const struct inquiry *inquiry) {
         const uint32_t target = scenario->workloads[w].target;
         if (access_share(&scenario->workloads[w], ACCESS_WRITE) > 0 &&
             claimed_risks_last_writes(scenario, &scenario->systems[target]) &&
-            (!claimed_by(scenario, target, "no-lost-writes") || has_final_crash(inquiry->run))) {
+            (!claimed_by(scenario, target, "no-lost-writes") || has_final_crash(analysis->run))) {
             return phrase_of("%s acknowledges writes before they have a second copy, so a crash can lose them",
                              scenario->systems[target].name);
         }
@@ -105,13 +105,13 @@ static struct phrase find_risk(const struct inquiry *inquiry) {
 /* Posts and sets merge, so only registers can be in conflict. */
 static void add_conflicts(const struct run *run, struct findings *findings) {
     const struct scenario *scenario = run->scenario;
-    if (!pacelc_has_partition(run) || scenario->workload_count == 0 ||
+    if (!run_has_partition(run) || scenario->workload_count == 0 ||
         workload_kinds[scenario->workloads[0].kind].family != FAMILY_REGISTERS) {
         return;
     }
     double keys = 0;
-    for (uint32_t i = 0; pacelc_system(run, i) != UINT32_MAX; i++) {
-        keys += (double)measures_side_writes(run->measures, pacelc_system(run, i)).split_keys;
+    for (uint32_t i = 0; run_called_system(run, i) != UINT32_MAX; i++) {
+        keys += (double)measures_side_writes(run->measures, run_called_system(run, i)).split_keys;
     }
     if (keys > 0) {
         findings_add(findings, &(struct run_finding){.kind = FINDING_CONFLICTING_WRITES, .most = keys});
@@ -139,11 +139,11 @@ static void add_work(const struct run *run, struct findings *findings) {
     }
 }
 
-static void add_losses(const struct inquiry *inquiry, struct findings *findings) {
-    const struct run *run = inquiry->run;
+static void add_losses(const struct analysis *analysis, struct findings *findings) {
+    const struct run *run = analysis->run;
     bool is_destroyed = false;
-    for (uint32_t i = 1; i < inquiry->cells->period_count; i++) {
-        is_destroyed |= inquiry->cells->periods[i].causes.loses_all_copies;
+    for (uint32_t i = 1; i < analysis->cells.period_count; i++) {
+        is_destroyed |= analysis->cells.periods[i].causes.loses_all_copies;
     }
     for (uint32_t i = 0; i < run->scenario->system_count; i++) {
         is_destroyed |= cluster_has_lost_existing_data(run->cluster, i);
@@ -155,7 +155,7 @@ static void add_losses(const struct inquiry *inquiry, struct findings *findings)
         }
     }
     if (!add_lost_writes(run, findings) && !is_destroyed) {
-        findings_add_detail(findings, FINDING_WRITES_AT_RISK, "", find_risk(inquiry));
+        findings_add_detail(findings, FINDING_WRITES_AT_RISK, "", find_risk(analysis));
     }
     for (uint32_t i = 0; i < run->scenario->system_count; i++) {
         const struct system_config *system = &run->scenario->systems[i];
@@ -166,10 +166,10 @@ static void add_losses(const struct inquiry *inquiry, struct findings *findings)
     }
 }
 
-void detect_data(const struct inquiry *inquiry, struct findings *findings) {
-    const struct run *run = inquiry->run;
+void detect_data(const struct analysis *analysis, struct findings *findings) {
+    const struct run *run = analysis->run;
     if (!has_only_caches(run->scenario)) {
-        add_losses(inquiry, findings);
+        add_losses(analysis, findings);
     }
     add_conflicts(run, findings);
     add_work(run, findings);

@@ -221,8 +221,8 @@ static void add_product_gaps(struct findings *findings, const struct run *run, u
     }
 }
 
-void detect_design(const struct inquiry *inquiry, struct findings *findings) {
-    const struct run *run = inquiry->run;
+void detect_design(const struct analysis *analysis, struct findings *findings) {
+    const struct run *run = analysis->run;
     const struct scenario *scenario = run->scenario;
     for (uint32_t i = 0; i < scenario->system_count; i++) {
         add_election_timeout(findings, run, &scenario->systems[i]);

@@ -2,11 +2,12 @@
  * slower than a product's makers advise. */
 #include "sim/judge/findings/detectors.h"
 
+#include "sim/analysis/blame.h"
 #include "sim/analysis/design_facts.h"
+#include "sim/analysis/requests.h"
 #include "sim/base/compare.h"
 #include "sim/base/draw.h"
 #include "sim/base/memory.h"
-#include "sim/judge/retrial.h"
 #include "sim/scenario/product/like.h"
 #include "sim/scenario/product/product_name.h"
 
@@ -37,8 +38,8 @@ static double estimate_longest(const struct dist *dist) {
     }
 }
 
-static double measure_elections(const struct run_symptom *symptom, const struct run *run) {
-    return retrial_leader_changes(run, *(const uint32_t *)symptom->context);
+static void read_elections(const struct run *run, const struct rerun *rerun, void *count) {
+    *(double *)count = run_leader_changes(run, rerun->system);
 }
 
 struct phrase slow_sync_words(const struct run *run, uint32_t system) {
@@ -51,22 +52,15 @@ struct phrase slow_sync_words(const struct run *run, uint32_t system) {
     if (timeout == 0 || longest_wait < (double)timeout || run->was_stopped) {
         return (struct phrase){""};
     }
-    struct system_config *systems = memory_new(scenario->system_count, sizeof *systems);
-    memcpy(systems, scenario->systems, scenario->system_count * sizeof *systems);
-    systems[system].disk_sync = dist_constant(0);
-    struct scenario fast = *scenario;
-    fast.systems = systems;
-    const struct run_symptom symptom = {
-        .measure = measure_elections, .context = &system, .amount = retrial_leader_changes(run, system)};
+    const double elections = run_leader_changes(run, system);
     double remaining = 0;
-    const enum blame blame = retrial_blame(run, &fast, &symptom, &remaining);
-    free(systems);
-    if (blame != BLAME_GUILTY) {
+    if (blame_test(run, (struct rerun){RERUN_FAST_DISKS, .system = system, .read = read_elections}, elections,
+                   &remaining) != BLAME_GUILTY) {
         return (struct phrase){""};
     }
     return phrase_of("the disks of %s cause elections, because waits for syncs outlast the election timeout of %s: "
                      "the run has %.0f, and with fast disks %s",
-                     config->name, phrase_time(timeout).text, symptom.amount,
+                     config->name, phrase_time(timeout).text, elections,
                      remaining > 0 ? phrase_count(remaining).text : "none");
 }
 

@@ -123,14 +123,14 @@ static void add_far_workers(struct findings *findings, const struct run *run, co
     }
 }
 
-void detect_feeds(const struct inquiry *inquiry, struct findings *findings) {
-    const struct scenario *scenario = inquiry->run->scenario;
+void detect_feeds(const struct analysis *analysis, struct findings *findings) {
+    const struct scenario *scenario = analysis->run->scenario;
     for (uint32_t i = 0; i < scenario->system_count; i++) {
         if (system_is_feed(&scenario->systems[i])) {
             add_idle_cap(findings, scenario, i);
-            add_idle_celebrities(findings, inquiry->run);
-            add_doubled_pushes(findings, inquiry->run, i);
-            add_far_workers(findings, inquiry->run, &scenario->systems[i]);
+            add_idle_celebrities(findings, analysis->run);
+            add_doubled_pushes(findings, analysis->run, i);
+            add_far_workers(findings, analysis->run, &scenario->systems[i]);
         }
     }
 }

@@ -33,15 +33,15 @@ static bool has_ideal_port(const struct scenario *scenario, const struct system_
     return system->port_bits_per_second == 0 && scenario->network.base.bits_per_second == 0;
 }
 
-static struct strain find_strain(const struct inquiry *inquiry, uint32_t index, bool is_feed_store) {
-    const struct scenario *scenario = inquiry->run->scenario;
+static struct strain find_strain(const struct analysis *analysis, uint32_t index, bool is_feed_store) {
+    const struct scenario *scenario = analysis->run->scenario;
     const struct system_config *system = &scenario->systems[index];
     const struct processor_costs *costs = &typical_machine.costs;
     const double core_time = fmax(system->cores, typical_machine.cores) * SIM_SECOND;
     const bool is_ideal = has_ideal_processor(system);
     struct strain greatest = {0};
     for (node_id node = system->first_node; node < system->first_node + system->nodes; node++) {
-        const struct node_work *work = &inquiry->fullness->rates[node];
+        const struct node_work *work = &analysis->fullness.rates[node];
         const double *counts = work->counts;
         if (is_ideal && is_feed_store && !system->has_key_service) {
             const double time =
@@ -65,9 +65,9 @@ static struct strain find_strain(const struct inquiry *inquiry, uint32_t index, 
     return greatest;
 }
 
-void detect_machine(const struct inquiry *inquiry, struct findings *findings) {
-    const struct scenario *scenario = inquiry->run->scenario;
-    if (!scenario->machine.is_assumed || inquiry->fullness->rates == NULL) {
+void detect_machine(const struct analysis *analysis, struct findings *findings) {
+    const struct scenario *scenario = analysis->run->scenario;
+    if (!scenario->machine.is_assumed || analysis->fullness.rates == NULL) {
         return;
     }
     for (uint32_t i = 0; i < scenario->system_count; i++) {
@@ -76,13 +76,13 @@ void detect_machine(const struct inquiry *inquiry, struct findings *findings) {
         if (!system->is_replicated && !is_feed_store && !system_is_feed(system)) {
             continue;
         }
-        const struct strain strain = find_strain(inquiry, i, is_feed_store);
+        const struct strain strain = find_strain(analysis, i, is_feed_store);
         if (strain.share > 1) {
             findings_add_detail(findings, FINDING_IDEAL_MACHINE, system->name,
                                 phrase_of("on a typical machine, this load would need %.0f%% of the %s of %s; state "
                                           "\"machine\": \"typical\" or \"ideal\"",
                                           100 * strain.share, strain.part,
-                                          cluster_name(inquiry->run->cluster, strain.node)));
+                                          cluster_name(analysis->run->cluster, strain.node)));
         }
     }
 }

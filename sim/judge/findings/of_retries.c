@@ -43,12 +43,12 @@ struct retried {
     sim_time first, last;
 };
 
-static struct retried count_retried(const struct inquiry *inquiry, struct hit_list list, uint32_t workload) {
+static struct retried count_retried(const struct analysis *analysis, struct hit_list list, uint32_t workload) {
     struct retried sum = {.first = SIM_NEVER};
-    const sim_time first_fault = cluster_occurrence(inquiry->run->cluster, 0)->start;
+    const sim_time first_fault = cluster_occurrence(analysis->run->cluster, 0)->start;
     for (const struct limit_hits *it = list.items; it < list.items + list.count; it++) {
         if (it->kind == HIT_RETRIED && it->owner == workload && it->at >= first_fault &&
-            !is_in_stop(inquiry->cells, (double)it->at / 1e9) && !loses_messages(inquiry->run, it->at)) {
+            !is_in_stop(&analysis->cells, (double)it->at / 1e9) && !loses_messages(analysis->run, it->at)) {
             sum.count += it->count;
             sum.reads += text_is_same(it->what, "read") ? it->count : 0;
             sum.first = it->at < sum.first ? it->at : sum.first;
@@ -67,11 +67,11 @@ static const char *kind_words(struct retried retried) {
 }
 
 /* Every failover costs a few attempts, so only failures that go on for longer are news. */
-void detect_retries(const struct inquiry *inquiry, struct findings *findings) {
-    const struct scenario *scenario = inquiry->run->scenario;
-    for (uint32_t i = 0; i < scenario->workload_count && cluster_occurrence_count(inquiry->run->cluster) > 0; i++) {
-        const struct retried own = count_retried(inquiry, inquiry->hits, i);
-        const double usual = count_retried(inquiry, inquiry->twin_hits, i).count;
+void detect_retries(const struct analysis *analysis, struct findings *findings) {
+    const struct scenario *scenario = analysis->run->scenario;
+    for (uint32_t i = 0; i < scenario->workload_count && cluster_occurrence_count(analysis->run->cluster) > 0; i++) {
+        const struct retried own = count_retried(analysis, analysis->hits, i);
+        const double usual = count_retried(analysis, analysis->control.hits, i).count;
         if (own.count < 2 * usual + LEAST_HIDDEN || (double)(own.last - own.first) < OUTAGE_S * 1e9 ||
             !has_assumed_retries(scenario, i)) {
             continue;

@@ -1,11 +1,13 @@
 /* Findings about the scenario itself: settings that are easy to overlook, and faults that prove nothing. */
 #include "sim/judge/findings/detectors.h"
 
+#include "sim/analysis/requests.h"
 #include "sim/analysis/service/periods.h"
 #include "sim/analysis/time_series.h"
 #include "sim/base/memory.h"
 #include "sim/caller/route.h"
 #include "sim/machine/disk/copy.h"
+#include "sim/measure/metric_name.h"
 #include "sim/report/fault_words.h"
 #include "sim/scenario/places/regions.h"
 
@@ -13,9 +15,9 @@
 
 /* ---- Clients ---- */
 
-static void add_start(struct findings *findings, const struct inquiry *inquiry) {
-    if (cells_total(&inquiry->cells->periods[NORMAL_PERIOD]).failed > 0 && inquiry->cells->without_faults.share == 0) {
-        const sim_time started = course_started(inquiry->run);
+static void add_start(struct findings *findings, const struct analysis *analysis) {
+    if (cells_total(&analysis->cells.periods[NORMAL_PERIOD]).failed > 0 && analysis->cells.without_faults.share == 0) {
+        const sim_time started = course_started(analysis->run);
         findings_add_detail(findings, FINDING_START_UP, "",
                             phrase_of("requests fail while the system starts: it has no leader for the first %s. To "
                                       "leave that time out: \"warmup\": \"%llds\"",
@@ -101,7 +103,8 @@ static bool asks_only_about_data(const struct scenario *scenario) {
         const struct expectation *it = &scenario->expectations[i];
         const bool is_of_service =
             it->kind == EXPECT_METRIC &&
-            metric_has_word(it->subject, "availability nines outage latency throughput mttr mtbf");
+            metric_has_word(it->subject, METRIC_AVAILABILITY | METRIC_NINES | METRIC_OUTAGE | METRIC_LATENCY |
+                                             METRIC_THROUGHPUT | METRIC_MTTR | METRIC_MTBF);
         if (is_of_service) {
             return false;
         }
@@ -282,10 +285,10 @@ static void add_few_clients(struct findings *findings, const struct run *run, co
     }
 }
 
-void detect_scenario(const struct inquiry *inquiry, struct findings *findings) {
-    const struct run *run = inquiry->run;
+void detect_scenario(const struct analysis *analysis, struct findings *findings) {
+    const struct run *run = analysis->run;
     const struct scenario *scenario = run->scenario;
-    add_start(findings, inquiry);
+    add_start(findings, analysis);
     add_idle_faults(findings, run);
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
         add_idle_clients(findings, run, &scenario->workloads[i]);

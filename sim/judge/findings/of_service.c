@@ -1,9 +1,8 @@
 /* Findings in the table of service: outages, regions without service, failures, slowness and recovery. */
 #include "sim/judge/findings/detectors.h"
 
-#include "sim/judge/cut_off_doubt.h"
+#include "sim/analysis/requests.h"
 #include "sim/judge/findings/missing.h"
-#include "sim/judge/stale_doubt.h"
 #include "sim/measure/evidence.h"
 
 #include <assert.h>
@@ -415,7 +414,7 @@ static void add_usual_staleness(const struct run *run, struct stale_reads reads,
     struct run_finding finding = staleness_of(cells_stale_share(reads), NORMAL_PERIOD, phrase_of("without a fault"));
     const struct window *calm = measures_find_window(run->measures, WINDOW_NORMAL);
     const double most =
-        stale_doubt_share(run, calm != NULL ? calm : measures_find_window(run->measures, "all"), FILTER_ANY);
+        requests_most_stale_share(run, calm != NULL ? calm : measures_find_window(run->measures, "all"), FILTER_ANY);
     if (most > finding.most) {
         finding.detail = phrase_of("writes overlap, so up to %s may be", phrase_share(most).text);
     }
@@ -467,35 +466,35 @@ static void add_lasting(const struct view *view, struct findings *findings) {
 /* ---- The table ---- */
 
 /* Returns whether the run has the finding. */
-static bool add_normal_failures(const struct inquiry *inquiry, struct findings *findings) {
-    const struct failure_shares *twin = &inquiry->cells->without_faults, *own = &inquiry->cells->overall;
+static bool add_normal_failures(const struct analysis *analysis, struct findings *findings) {
+    const struct failure_shares *twin = &analysis->cells.without_faults, *own = &analysis->cells.overall;
     if (twin->share <= NORMAL_FAILURES && twin->worst_share <= MANY_FAILURES) {
         return false;
     }
     struct run_finding finding = {.kind = FINDING_FAILS_WITHOUT_FAULT, .most = twin->share, .unserved = twin->unserved};
-    const double not_aborted = twin->share * (1 - load_calm_aborted_part(inquiry->run->load));
+    const double not_aborted = twin->share * (1 - load_calm_aborted_part(analysis->run->load));
     finding.is_of_aborts = not_aborted < twin->share && not_aborted <= MANY_FAILURES;
     const double worth_a_word = twin->share > MANY_FAILURES ? MANY_FAILURES : NORMAL_FAILURES;
-    if (inquiry->has_twin && own->share <= worth_a_word && own->worst_share <= MANY_FAILURES) {
+    if (analysis_has_control(analysis) && own->share <= worth_a_word && own->worst_share <= MANY_FAILURES) {
         finding.is_only_in_twin = true;
         finding.detail = phrase_of("with the faults, it is %s", phrase_share(own->share).text);
     } else if (twin->share <= NORMAL_FAILURES) {
         finding.detail = phrase_of("%s of those%s", phrase_share(twin->worst_share).text,
-                                   choice_in_places(inquiry->setting, 1u << twin->worst_region).text);
+                                   choice_in_places(&analysis->setting, 1u << twin->worst_region).text);
     }
     findings_add(findings, &finding);
     return !finding.is_only_in_twin;
 }
 
-static void detect_in_period(const struct inquiry *inquiry, const struct fault_periods *periods, uint32_t index,
+static void detect_in_period(const struct analysis *analysis, const struct fault_periods *periods, uint32_t index,
                              bool knows_twin_fails, struct findings *findings) {
-    const struct scenario *scenario = inquiry->run->scenario;
-    struct view view = {.setting = inquiry->setting,
-                        .normal = &inquiry->cells->periods[NORMAL_PERIOD],
-                        .cells = &inquiry->cells->periods[1 + index],
+    const struct scenario *scenario = analysis->run->scenario;
+    struct view view = {.setting = &analysis->setting,
+                        .normal = &analysis->cells.periods[NORMAL_PERIOD],
+                        .cells = &analysis->cells.periods[1 + index],
                         .index = 1 + index,
                         .words = periods_describe(scenario, periods, index),
-                        .run = inquiry->run,
+                        .run = analysis->run,
                         .scenario = scenario,
                         .periods = periods,
                         .knows_twin_fails = knows_twin_fails};
@@ -515,28 +514,32 @@ static void detect_in_period(const struct inquiry *inquiry, const struct fault_p
     add_lasting(&view, findings);
 }
 
-void detect_service(const struct inquiry *inquiry, struct findings *findings) {
-    const struct run *run = inquiry->run;
+void detect_service(const struct analysis *analysis, struct findings *findings) {
+    const struct run *run = analysis->run;
     const struct fault_periods periods = periods_find(run->scenario);
-    const bool knows_twin_fails = add_normal_failures(inquiry, findings);
-    const struct period_cells *normal = &inquiry->cells->periods[NORMAL_PERIOD];
+    const bool knows_twin_fails = add_normal_failures(analysis, findings);
+    const struct period_cells *normal = &analysis->cells.periods[NORMAL_PERIOD];
     if (normal->stale.stale > 0) {
         add_usual_staleness(run, normal->stale, findings);
     }
-    for (uint32_t i = 0; i + 1 < inquiry->cells->period_count && run->scenario->workload_count > 0; i++) {
-        if (inquiry->cells->periods[1 + i].has_happened) {
-            detect_in_period(inquiry, &periods, i, knows_twin_fails, findings);
+    for (uint32_t i = 0; i + 1 < analysis->cells.period_count && run->scenario->workload_count > 0; i++) {
+        if (analysis->cells.periods[1 + i].has_happened) {
+            detect_in_period(analysis, &periods, i, knows_twin_fails, findings);
         }
     }
-    const bool lacks_normal = inquiry->twin_obstacle != NULL && cells_total(normal).asked == 0;
-    if (lacks_normal && inquiry->cells->overall.share > MANY_FAILURES &&
+    static const char *const obstacles[] = {
+        "", "real programs take too long for a second run",
+        "a run of over two million events is repeated only if its verdict depends on that",
+        "there is too little memory for a second run", "the second run was interrupted"};
+    const bool lacks_normal = analysis->control_obstacle != CONTROL_NO_OBSTACLE && cells_total(normal).asked == 0;
+    if (lacks_normal && analysis->cells.overall.share > MANY_FAILURES &&
         !levels_tolerate(run->scenario, FINDING_FAILS_WITHOUT_FAULT)) {
         findings_add_detail(findings, FINDING_UNDECIDED, "whether it works without a fault",
                             phrase_of("requests fail, none ends before the first fault, and %s. Let that fault begin "
                                       "later",
-                                      inquiry->twin_obstacle));
+                                      obstacles[analysis->control_obstacle]));
     }
-    const struct cut_off requests = cut_off_doubt_requests(run);
+    const struct cut_off requests = requests_unfinished(run);
     if (requests.is_hidden && !run->was_stopped) {
         findings_add(findings, &(struct run_finding){.kind = FINDING_REQUESTS_HANG,
                                                      .most = (double)requests.hanging,

@@ -22,12 +22,12 @@ static sim_time longest_failover(const struct scenario *scenario) {
 }
 
 /* The period's only fault, if that takes nodes down in a system that is normal until then; otherwise NULL. */
-static const struct fault_occurrence *find_loss(const struct inquiry *inquiry, uint32_t period) {
-    const struct run *run = inquiry->run;
-    const struct interval time = inquiry->cells->periods[period].time;
+static const struct fault_occurrence *find_loss(const struct analysis *analysis, uint32_t period) {
+    const struct run *run = analysis->run;
+    const struct interval time = analysis->cells.periods[period].time;
     const struct fault_occurrence *loss = NULL;
     for (uint32_t i = 1; i < period; i++) {
-        if (!isfinite(inquiry->cells->periods[i].recovery_s)) {
+        if (!isfinite(analysis->cells.periods[i].recovery_s)) {
             return NULL;
         }
     }
@@ -86,12 +86,12 @@ static bool is_said_to_be_fatal(const struct run *run, const struct fault_occurr
 }
 
 /* "": the period agrees with the limit, or does not tell. */
-static struct phrase find_contradiction(const struct inquiry *inquiry, const struct fault_occurrence *loss,
+static struct phrase find_contradiction(const struct analysis *analysis, const struct fault_occurrence *loss,
                                         const struct survival_limit *limit, uint32_t period, enum access access) {
-    const struct run *run = inquiry->run;
-    const struct cell cell = cells_sum(&inquiry->cells->periods[period], UINT32_MAX, (int)access);
-    const struct cell normal = cells_sum(&inquiry->cells->periods[NORMAL_PERIOD], UINT32_MAX, (int)access);
-    const char *noun = inquiry->setting->nouns[access].text;
+    const struct run *run = analysis->run;
+    const struct cell cell = cells_sum(&analysis->cells.periods[period], UINT32_MAX, (int)access);
+    const struct cell normal = cells_sum(&analysis->cells.periods[NORMAL_PERIOD], UINT32_MAX, (int)access);
+    const char *noun = analysis->setting.nouns[access].text;
     if (!limit->is_known || cell.settled_asked < LEAST_REQUESTS || cell_failed_share(&normal) > MANY_FAILURES) {
         return (struct phrase){""};
     }
@@ -105,19 +105,19 @@ static struct phrase find_contradiction(const struct inquiry *inquiry, const str
     return (struct phrase){""};
 }
 
-void detect_survival(const struct inquiry *inquiry, struct findings *findings) {
-    const struct scenario *scenario = inquiry->run->scenario;
+void detect_survival(const struct analysis *analysis, struct findings *findings) {
+    const struct scenario *scenario = analysis->run->scenario;
     const struct fault_periods periods = periods_find(scenario);
     for (uint32_t period = 1; period <= periods.count && scenario->workload_count > 0; period++) {
         const struct fault_occurrence *loss =
-            inquiry->cells->periods[period].has_happened ? find_loss(inquiry, period) : NULL;
+            analysis->cells.periods[period].has_happened ? find_loss(analysis, period) : NULL;
         if (loss == NULL) {
             continue;
         }
         const struct survival survival = survival_of(scenario);
         for (int access = ACCESS_COUNT; access-- > 0;) {
             const struct phrase seen =
-                find_contradiction(inquiry, loss, &survival.of[access], period, (enum access)access);
+                find_contradiction(analysis, loss, &survival.of[access], period, (enum access)access);
             if (seen.text[0] != '\0') {
                 findings_add_detail(findings, FINDING_SURVIVAL_DIFFERS, "",
                                     phrase_of("%s %s, although the handler plan_survival of %s gives \"%s\"", seen.text,

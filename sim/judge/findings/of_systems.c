@@ -1,9 +1,9 @@
 /* Findings about the state of the systems: what is full, unused, halted, behind or without a leader. */
 #include "sim/judge/findings/detectors.h"
 
+#include "sim/analysis/requests.h"
 #include "sim/analysis/service/received.h"
 #include "sim/base/memory.h"
-#include "sim/judge/retrial.h"
 #include "sim/machine/disk/copy.h"
 #include "sim/machine/halted.h"
 #include "sim/machine/inspect/usage.h"
@@ -12,6 +12,7 @@
 #include "sim/report/causes/storm_words.h"
 #include "sim/report/fault_words.h"
 #include "sim/report/story/quorum_events.h"
+#include "sim/run/planner.h"
 
 #include <stdlib.h>
 
@@ -77,61 +78,48 @@ static struct phrase fullness_words(const struct run *run, const struct fullness
 /* ---- A collapse ---- */
 
 /* Requests that hang count as failed. */
-static double measure_failed_share(const struct run_symptom *symptom, const struct run *run) {
-    (void)symptom;
-    const struct window *all = measures_find_window(run->measures, "all");
-    const struct cut_off open = measures_cut_off(run->measures, "nines", all);
-    return open.hanging > 0 ? 1 - open.worst : retrial_failed_share(run, all);
+static void read_failed_share(const struct run *patient, const struct rerun *, void *share) {
+    *(double *)share = requests_failed_or_hanging_share(patient);
 }
 
 /* Whether many requests still fail in the second half of the last fault, which does not end, or long after it. */
-static bool has_collapsed_in_fault(const struct inquiry *inquiry, double collapsed) {
-    const uint32_t faults = periods_find(inquiry->run->scenario).count;
-    const struct period_cells *last = &inquiry->cells->periods[faults];
+static bool has_collapsed_in_fault(const struct analysis *analysis, double collapsed) {
+    const uint32_t faults = periods_find(analysis->run->scenario).count;
+    const struct period_cells *last = &analysis->cells.periods[faults];
     const struct cell total = cells_total(last);
     if (faults == 0 || !last->has_happened) {
         return false;
     }
-    const bool lasts = last->time.until >= inquiry->run->ended;
+    const bool lasts = last->time.until >= analysis->run->ended;
     return lasts ? total.settled_failed > collapsed * total.settled_asked : last->lasting[SYMPTOM_FAILS] != 0;
 }
 
 /* Requests that pile up during a cold start or a failover, or by chance, can make their own retries an overload. That
  * is tested: with one attempt for each request, the second half of the time after the start or the fault must be
  * healthy. */
-static bool is_kept_down_by_retries(const struct inquiry *inquiry) {
+static bool is_kept_down_by_retries(const struct analysis *analysis) {
     const double collapsed = 0.05, healthy = 0.01;
-    const struct scenario *scenario = inquiry->run->scenario;
-    const bool needs_no_fault = inquiry->cells->without_faults.share > collapsed;
-    if (!needs_no_fault && !has_collapsed_in_fault(inquiry, collapsed)) {
+    const struct scenario *scenario = analysis->run->scenario;
+    const bool needs_no_fault = analysis->cells.without_faults.share > collapsed;
+    if (!needs_no_fault && !has_collapsed_in_fault(analysis, collapsed)) {
         return false;
     }
-    if (!inquiry->backlog.is_in_run && fullness_words(inquiry->run, inquiry->fullness).text[0] == '\0') {
+    if (!analysis->backlog.is_in_run && fullness_words(analysis->run, &analysis->fullness).text[0] == '\0') {
         return false;
     }
-    struct scenario patient = *scenario;
-    struct workload_config *workloads = memory_new(scenario->workload_count, sizeof *workloads);
     bool has_retries = false;
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
-        workloads[i] = scenario->workloads[i];
-        has_retries = has_retries || workloads[i].policy.retries.attempts > 1;
-        workloads[i].policy.retries.attempts = 1;
-        workloads[i].policy.retries.timeout = SIM_NEVER;
+        has_retries = has_retries || scenario->workloads[i].policy.retries.attempts > 1;
     }
-    patient.workloads = workloads;
     sim_time since = scenario->warmup;
-    if (needs_no_fault) {
-        patient.fault_count = 0;
-    } else {
-        const struct interval fault = inquiry->cells->periods[periods_find(scenario).count].time;
+    if (!needs_no_fault) {
+        const struct interval fault = analysis->cells.periods[periods_find(scenario).count].time;
         since = fault.until < scenario->duration ? fault.until : fault.from;
     }
-    patient.warmup = since + (scenario->duration - since) / 2;
-    const struct run_symptom symptom = {.measure = measure_failed_share};
+    const struct rerun patient = {RERUN_NO_RETRIES, .at = since + (scenario->duration - since) / 2,
+                                  .without_faults = needs_no_fault, .read = read_failed_share};
     double failed = 1;
-    const bool is_tried = has_retries && retrial_measure(inquiry->run, &patient, inquiry->run->seed, &symptom, &failed);
-    free(workloads);
-    return is_tried && failed <= healthy;
+    return has_retries && run_again(analysis->run, &patient, &failed) == RERUN_RAN && failed <= healthy;
 }
 
 /* ---- Systems that get no requests ---- */
@@ -223,9 +211,9 @@ static const char *lag_reason(const struct run *run, node_id node) {
 }
 
 /* A system that is down at the end has replicas that differ. That is no further news. */
-static bool is_down_at_end(const struct inquiry *inquiry) {
-    const struct fault_periods periods = periods_find(inquiry->run->scenario);
-    const struct period_cells *last = &inquiry->cells->periods[periods.count];
+static bool is_down_at_end(const struct analysis *analysis) {
+    const struct fault_periods periods = periods_find(analysis->run->scenario);
+    const struct period_cells *last = &analysis->cells.periods[periods.count];
     for (int kind = 0; kind < OUTAGE_KINDS && periods.count > 0 && last->has_happened; kind++) {
         if (last->outages[kind].is_open && last->outages[kind].length_s >= OUTAGE_S) {
             return true;
@@ -272,35 +260,35 @@ static struct phrase cause_words(const struct run *run) {
 }
 
 /* A run whose requests fail has no backlog, but it has not removed the twin's trouble. */
-static void add_backlog(const struct inquiry *inquiry, struct findings *findings) {
-    const struct backlog_trouble *backlog = &inquiry->backlog;
+static void add_backlog(const struct analysis *analysis, struct findings *findings) {
+    const struct backlog_trouble *backlog = &analysis->backlog;
     struct run_finding finding = {.kind = FINDING_BACKLOG_GROWS};
     struct phrase cause = {""};
-    if (backlog->is_in_twin) {
-        finding.is_only_in_twin = !backlog->is_in_run && inquiry->cells->overall.share <= NORMAL_FAILURES;
+    if (backlog->is_in_control) {
+        finding.is_only_in_twin = !backlog->is_in_run && analysis->cells.overall.share <= NORMAL_FAILURES;
         cause = phrase_of(finding.is_only_in_twin ? ", but only without the faults" : ", even without a fault");
-    } else if (inquiry->has_twin) {
-        cause = cause_words(inquiry->run);
+    } else if (analysis_has_control(analysis)) {
+        cause = cause_words(analysis->run);
     }
-    const struct scenario *scenario = inquiry->run->scenario;
+    const struct scenario *scenario = analysis->run->scenario;
     if (backlog->is_unsure && !finding.is_only_in_twin && !levels_tolerate(scenario, FINDING_BACKLOG_GROWS)) {
         findings_add_detail(
             findings, FINDING_UNDECIDED, "whether a backlog settles",
-            phrase_of("%s, but the run is too short to tell; give the load more time", backlog->words.text));
-    } else if (backlog->is_in_run || backlog->is_in_twin) {
+            phrase_of("%s, but the run is too short to tell; give the load more time", backlog->growth.words.text));
+    } else if (backlog->is_in_run || backlog->is_in_control) {
         const sim_time end = backlogs_time(scenario).until;
         const struct phrase until = phrase_of("until its load ends at %s", phrase_clock(end).text);
         const char *endless = backlog->is_unsure ? "so far" : "without end";
-        finding.detail =
-            phrase_of("%s %s%s", backlog->words.text, end < scenario->duration ? until.text : endless, cause.text);
+        finding.detail = phrase_of("%s %s%s", backlog->growth.words.text,
+                                   end < scenario->duration ? until.text : endless, cause.text);
         findings_add(findings, &finding);
     }
 }
 
-void detect_systems(const struct inquiry *inquiry, struct findings *findings) {
-    const struct run *run = inquiry->run;
-    add_backlog(inquiry, findings);
-    findings_add_detail(findings, FINDING_FULL, "", fullness_words(run, inquiry->fullness));
+void detect_systems(const struct analysis *analysis, struct findings *findings) {
+    const struct run *run = analysis->run;
+    add_backlog(analysis, findings);
+    findings_add_detail(findings, FINDING_FULL, "", fullness_words(run, &analysis->fullness));
     findings_add_detail(findings, FINDING_RESTARTS_EMPTY, "", empty_restart_words(run));
     for (uint32_t i = 0; i < run->scenario->system_count; i++) {
         const char *name = run->scenario->systems[i].name;
@@ -311,13 +299,13 @@ void detect_systems(const struct inquiry *inquiry, struct findings *findings) {
         findings_add_detail(findings, FINDING_FAR_LEADER, name, far_leader_words(run, i));
     }
     const bool is_told =
-        findings_find(findings, FINDING_RETRY_STORM) != NULL && inquiry->cells->without_faults.share <= NORMAL_FAILURES;
-    if (!is_told && is_kept_down_by_retries(inquiry)) {
+        findings_find(findings, FINDING_RETRY_STORM) != NULL && analysis->cells.without_faults.share <= NORMAL_FAILURES;
+    if (!is_told && is_kept_down_by_retries(analysis)) {
         findings_add_detail(
             findings, FINDING_RETRY_STORM, "",
             phrase_of("retries keep a collapse alive: without them, the system serves this load. To see "
                       "that, give the clients \"retries\": {\"attempts\": 1}"));
     }
     add_unused_systems(run, findings);
-    add_troubled_nodes(run, is_down_at_end(inquiry), findings);
+    add_troubled_nodes(run, is_down_at_end(analysis), findings);
 }

@@ -3,9 +3,9 @@
 
 #include "sim/base/shell.h"
 #include "sim/check/checks.h"
-#include "sim/judge/lack.h"
 #include "sim/report/check_scope.h"
 #include "sim/report/expectation.h"
+#include "sim/report/reasons.h"
 #include "sim/run/checks/claimed.h"
 #include "sim/run/words/names.h"
 #include "sim/scenario/results.h"
@@ -29,12 +29,12 @@ static void add_about(struct findings *findings, const char *name, struct run_fi
 }
 
 /* The first line of a counterexample says what is wrong. */
-static void add_checks(const struct run *run, struct findings *findings) {
-    for (const struct run_check *it = run->checks; it < run->checks + run->check_count; it++) {
-        const bool is_open = it->result.verdict == VERDICT_INCONCLUSIVE && !it->is_baseless &&
+void detect_open_checks(const struct run *run, struct findings *findings) {
+    for (const struct run_check *it = run->result->checks; it < run->result->checks + run->result->check_count; it++) {
+        const bool is_open = it->result.verdict == VERDICT_INCONCLUSIVE && !it->is_vacuous &&
                              (it->was_asked || it->is_claim || check_find(it->name)->must_decide);
-        if (run_check_is_unexpected(run, it) || (is_open && run->verdict != VERDICT_HOLDS)) {
-            const struct named_detail detail = names_detail(run, it);
+        if (run_check_is_unexpected(it) || (is_open && result_verdict(run->result) != VERDICT_HOLDS)) {
+            const struct check_detail detail = check_detail_with_names(run, it);
             int length = detail.first_line;
             length -= length > 0 && detail.text[length - 1] == ':';
             add_about(findings, it->name,
@@ -47,7 +47,8 @@ static void add_checks(const struct run *run, struct findings *findings) {
 
 static bool has_finding_of_check(const struct run *run, const struct run_expectation *judged,
                                  const struct findings *findings) {
-    for (const struct run_check *check = run->checks; check < run->checks + run->check_count; check++) {
+    for (const struct run_check *check = run->result->checks; check < run->result->checks + run->result->check_count;
+         check++) {
         for (uint32_t i = 0; i < findings->count && text_is_same(check->name, judged->expectation->subject); i++) {
             const struct run_finding *it = &findings->items[i];
             if (it->kind == kind_of(judged->verdict) && strcmp(it->subject.text, check->label) == 0) {
@@ -59,9 +60,9 @@ static bool has_finding_of_check(const struct run *run, const struct run_expecta
 }
 
 static void add_expectations(const struct run *run, struct findings *findings) {
-    for (const struct run_expectation *it = run->expectations; it < run->expectations + run->expectation_count; it++) {
-        const bool is_left = run->options.is_one_of_many && it->expectation->kind == EXPECT_SOMETIMES;
-        if (it->verdict == VERDICT_HOLDS || is_left ||
+    for (const struct run_expectation *it = run->result->expectations;
+         it < run->result->expectations + run->result->expectation_count; it++) {
+        if (it->verdict == VERDICT_HOLDS || it->weight == WEIGHT_DEFERRED ||
             (it->expectation->kind == EXPECT_CHECK && has_finding_of_check(run, it, findings))) {
             continue;
         }
@@ -84,19 +85,20 @@ static bool is_beyond_guarantee(const struct unchecked_claim *claim) {
 
 static void add_name_once(struct text *names, const struct run *run, uint32_t index) {
     for (uint32_t i = 0; i < index; i++) {
-        if (is_beyond_guarantee(&run->unchecked[i]) &&
-            text_is_same(run->unchecked[i].name, run->unchecked[index].name)) {
+        if (is_beyond_guarantee(&run->result->unchecked[i]) &&
+            text_is_same(run->result->unchecked[i].name, run->result->unchecked[index].name)) {
             return;
         }
     }
-    text_add(names, "%s%s", names->length > 0 ? ", " : "", run->unchecked[index].name);
+    text_add(names, "%s%s", names->length > 0 ? ", " : "", run->result->unchecked[index].name);
 }
 
 static void add_unjudged_claims(const struct run *run, struct findings *findings) {
     struct text excused = {0}, violated = {0};
     check_scope_add_excused(run, &excused);
-    for (uint32_t i = 0; i < run->unchecked_count && !run->has_outlived_product; i++) {
-        if (is_beyond_guarantee(&run->unchecked[i])) {
+    for (uint32_t i = 0;
+         i < run->result->unchecked_count && !(run->result->validity.reason.code == REASON_OUTLIVES_PRODUCT); i++) {
+        if (is_beyond_guarantee(&run->result->unchecked[i])) {
             add_name_once(&violated, run, i);
         }
     }
@@ -111,9 +113,9 @@ static void add_unclaimed_passes(const struct run *run, struct findings *finding
     if (scenario->design != NULL || claimed_is_unknown(scenario)) {
         return;
     }
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        const struct expectation *goal = run->expectations[i].expectation;
-        if (goal->kind == EXPECT_CHECK && !goal->is_violated && run->expectations[i].verdict == VERDICT_HOLDS &&
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        const struct expectation *goal = run->result->expectations[i].expectation;
+        if (goal->kind == EXPECT_CHECK && !goal->is_violated && run->result->expectations[i].verdict == VERDICT_HOLDS &&
             claimed_is_to_clients(goal->subject) && !claimed_holds(scenario, goal->subject)) {
             text_add(&names, "%s%s", names.length > 0 ? ", " : "", goal->subject);
         }
@@ -126,7 +128,8 @@ static void add_unclaimed_passes(const struct run *run, struct findings *finding
 /* A hunt's failure depends on luck. Any other saved failure is in doubt only under other rules. */
 static void add_gone_failure(const struct run *run, struct findings *findings) {
     const struct scenario *scenario = run->scenario;
-    if (run->verdict != VERDICT_HOLDS || scenario->is_changed || run->was_stopped || scenario->origin.has_seed) {
+    if (result_verdict(run->result) != VERDICT_HOLDS || scenario->is_changed || run->was_stopped ||
+        scenario->origin.has_seed) {
         return;
     }
     struct text detail = {0};
@@ -140,16 +143,16 @@ static void add_gone_failure(const struct run *run, struct findings *findings) {
     }
 }
 
-void detect_verdicts(const struct inquiry *inquiry, struct findings *findings) {
-    const struct run *run = inquiry->run;
-    add_checks(run, findings);
+void detect_verdicts(const struct analysis *analysis, struct findings *findings) {
+    const struct run *run = analysis->run;
+    detect_open_checks(run, findings);
     add_expectations(run, findings);
-    if (lack_of_run(run) != NULL) {
+    if (run->result->evidence.reason.code != REASON_NONE && !run->options.skips_claims) {
         findings_add(findings, &(struct run_finding){
                                    .kind = FINDING_UNDECIDED,
                                    .subject = phrase_of("%s was tested, because %s",
                                                         load_ended(run->load).ok > 0 ? "not everything" : "nothing",
-                                                        lack_reason(run))});
+                                                        reason_words(&run->result->evidence.reason).text)});
     }
     add_unjudged_claims(run, findings);
     add_unclaimed_passes(run, findings);

@@ -25,6 +25,8 @@ bool stale_ceiling_is_far(double least_share, double most_share);
 bool stale_ceiling_of_metric(const struct measures *measures, const char *name, const struct window *window,
                              double *most);
 
+enum { STALE_CEILING_OLDEST = 1000 }; /* the permille of the oldest read */
+
 #define STALE_CEILING_REASON "writes of a key overlap, so clients cannot tell which is newer"
 
 #endif

@@ -1,5 +1,6 @@
 #include "sim/report/causes/period_cause.h"
 
+#include "sim/analysis/requests.h"
 #include "sim/measure/time/interval.h"
 #include "sim/report/causes/suspected_cause.h"
 #include "sim/report/fault_words.h"

@@ -1,11 +1,11 @@
 #include "sim/report/causes/retry_words.h"
 
+#include "sim/analysis/requests.h"
 #include "sim/base/units.h"
-#include "sim/judge/cut_off_doubt.h"
+#include "sim/diagnose/blame.h"
 #include "sim/load/judged.h"
 #include "sim/machine/fault/fault_kind.h"
 #include "sim/measure/time/interval.h"
-#include "sim/scenario/derive.h"
 
 bool retry_nodes_may_be_silent(const struct scenario *scenario) {
     bool may_be = false;
@@ -71,30 +71,6 @@ static double share_unanswered(const struct run *run, uint32_t workload, sim_tim
     return silent > others ? (double)silent / (double)count : 0;
 }
 
-/* Requests that hang at the end count too, or a longer wait would seem to be a cure. */
-static double measure_failures(const struct run_symptom *symptom, const struct run *run) {
-    (void)symptom;
-    const struct cut_off requests = cut_off_doubt_requests(run);
-    if (requests.hanging > 0) {
-        return 1 - requests.worst;
-    }
-    return retrial_failed_share(run, measures_find_window(run->measures, "all"));
-}
-
-/* The share of all operations that fail if the workload has these retries. False: that could not be tried. */
-static bool try_retries(const struct run *run, const struct workload_config *workload, const char *retries,
-                        sim_time harmless_at, double *failed) {
-    const struct phrase setting =
-        phrase_of("%s%s.retries=%s", workload->name[0] != '\0' ? "workloads." : "workload", workload->name, retries);
-    struct scenario *retrying = derive_with_settings(run->scenario, (const char *[]){setting.text}, 1, NULL);
-    const bool is_tried =
-        retrying != NULL &&
-        retrial_measure(run, retrying, run->seed,
-                        &(struct run_symptom){.measure = measure_failures, .harmless_at = harmless_at}, failed);
-    scenario_free(retrying);
-    return is_tried;
-}
-
 struct phrase retry_words(const struct run *run, uint32_t index) {
     const double worth_a_word = 0.005, most_remaining = 0.5;
     const struct workload_config *workload = &run->scenario->workloads[index];
@@ -113,10 +89,10 @@ struct phrase retry_words(const struct run *run, uint32_t index) {
         phrase_of("%s of the operations of %s waited %s for a silent node.", phrase_share(share).text,
                   retry_callers_name(workload), phrase_time(policy->deadline).text);
     double failed;
-    if (!try_retries(run, workload, retries.text, last + 2 * policy->deadline, &failed)) {
+    if (!blame_try_retries(run, workload, retries.text, last + 2 * policy->deadline, &failed)) {
         return waits;
     }
-    if (failed > most_remaining * measure_failures(NULL, run)) {
+    if (failed > most_remaining * requests_failed_or_hanging_share(run)) {
         return (struct phrase){""}; /* the silent node is not what stops them */
     }
     return phrase_of("%s With \"retries\": %s, %s.", waits.text, retries.text,

@@ -2,7 +2,6 @@
 #ifndef SIM_REPORT_CAUSES_SKEW_WORDS_H
 #define SIM_REPORT_CAUSES_SKEW_WORDS_H
 
-#include "sim/judge/retrial.h"
 #include "sim/run/words/phrase.h"
 
 /* Whole sentences; "": no write is lost, or as many are lost with equal clocks. */

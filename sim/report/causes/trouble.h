@@ -6,6 +6,7 @@
 #ifndef SIM_REPORT_CAUSES_TROUBLE_H
 #define SIM_REPORT_CAUSES_TROUBLE_H
 
+#include "sim/judge/result.h"
 #include "sim/run/run.h"
 
 /* Returns false if no slice has a value. `*first_until` is the end of the period's first slice. */

@@ -1,5 +1,6 @@
 /* Findings in words. Every format prints these same sentences. */
 #include "sim/judge/findings/finding.h"
+#include "sim/report/template.h"
 
 #include <ctype.h>
 #include <inttypes.h>
@@ -30,33 +31,14 @@ static void add_value(const struct run_finding *finding, struct text *out) {
     text_add(out, "%s", most.text);
 }
 
-/* `name` is the text between two braces. */
-static void add_part(const struct run_finding *finding, const char *name, size_t length, struct text *out) {
-    const size_t first = strcspn(name, "|}");
-    if (first < length) {
-        const bool is_one = finding->most == 1;
-        text_add_bytes(out, is_one ? name : name + first + 1, is_one ? first : length - first - 1);
-    } else if (strncmp(name, "value", length) == 0) {
+static void add_field(const void *context, const char *field, struct text *out) {
+    const struct run_finding *finding = context;
+    if (text_is_same(field, "value")) {
         add_value(finding, out);
-    } else if (strncmp(name, "when", length) == 0) {
+    } else if (text_is_same(field, "when")) {
         text_add(out, "%s", finding->when.text);
-    } else if (finding->subject_name.text[0] != '\0') {
-        text_add(out, "%s", finding->subject_name.text);
     } else {
-        text_add(out, "%s", finding->subject.text);
-    }
-}
-
-static void add_filled(const struct run_finding *finding, const char *sentence, struct text *out) {
-    while (*sentence != '\0') {
-        const size_t plain = strcspn(sentence, "{");
-        text_add_bytes(out, sentence, plain);
-        sentence += plain;
-        if (*sentence == '{') {
-            const size_t length = strcspn(sentence + 1, "}");
-            add_part(finding, sentence + 1, length, out);
-            sentence += length + 2;
-        }
+        text_add(out, "%s", (finding->subject_name.text[0] != '\0' ? &finding->subject_name : &finding->subject)->text);
     }
 }
 
@@ -66,7 +48,7 @@ void finding_add_sentence(const struct run_finding *finding, uint64_t runs, stru
         sentence = NULL;
     }
     if (sentence != NULL) {
-        add_filled(finding, sentence, out);
+        template_add(sentence, finding->most == 1, add_field, finding, out);
     } else if (detail[0] == '\0') { /* a stored finding may lack it */
         detail = finding_kinds[finding->kind].name;
     }

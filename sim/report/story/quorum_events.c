@@ -1,7 +1,7 @@
 #include "sim/report/story/quorum_events.h"
 
+#include "sim/analysis/requests.h"
 #include "sim/base/compare.h"
-#include "sim/judge/retrial.h"
 #include "sim/report/fault_words.h"
 #include "sim/run/words/names.h"
 #include "sim/scenario/places/regions.h"
@@ -62,7 +62,7 @@ struct phrase missing_leader_words(const struct run *run, uint32_t system) {
     }
     missing += all.until - covered_until;
     if (missing < noticeable || missing < length_of(all) / PARTS_OF_RUN ||
-        retrial_failed_share(run, measures_find_window(run->measures, "all")) < noticeable_failures) {
+        requests_failed_share(run) < noticeable_failures) {
         return nothing;
     }
     return phrase_of("for %s of %s, %s has no leader%s", phrase_time(missing).text, phrase_time(length_of(all)).text,

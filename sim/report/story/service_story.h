@@ -3,6 +3,7 @@
 #define SIM_REPORT_STORY_SERVICE_STORY_H
 
 #include "sim/evaluate/evaluate.h"
+#include "sim/report/run_report.h"
 #include "sim/report/story/story.h"
 
 /* `account` may be NULL. The wish has no lines of service yet. */

@@ -6,6 +6,7 @@
 #include "sim/machine/family.h"
 #include "sim/report/causes/lagging_nodes.h"
 #include "sim/report/fault_words.h"
+#include "sim/report/reasons.h"
 #include "sim/report/story/deed_story.h"
 #include "sim/report/story/model_story.h"
 #include "sim/report/story/violation_story.h"
@@ -278,7 +279,7 @@ struct story_line story_of_violation(const struct run *run, const struct run_che
         snprintf(line.text, sizeof line.text, "%s is violated", check->label);
         return line;
     }
-    const struct named_detail detail = names_detail(run, check);
+    const struct check_detail detail = check_detail_with_names(run, check);
     int first_line = (int)strcspn(detail.text, check->about != NULL ? ";\n" : "\n");
     int length = snprintf(line.text, sizeof line.text, "%s is violated: %.*s",
                           check->about != NULL ? check->label : check->name, first_line, detail.text);
@@ -290,9 +291,9 @@ struct story_line story_of_violation(const struct run *run, const struct run_che
 }
 
 static void add_violations(const struct run *run, struct draft *draft) {
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        if (run->checks[i].result.verdict == VERDICT_VIOLATED) {
-            *add_line(draft, 0) = story_of_violation(run, &run->checks[i]);
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        if (run->result->checks[i].result.verdict == VERDICT_VIOLATED) {
+            *add_line(draft, 0) = story_of_violation(run, &run->result->checks[i]);
         }
     }
 }
@@ -502,8 +503,8 @@ static void add_named_reply(const struct run *run, struct draft *draft, const st
 }
 
 static void add_named_operations(const struct run *run, struct draft *draft) {
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        const struct check_result *result = &run->checks[i].result;
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        const struct check_result *result = &run->result->checks[i].result;
         if (result->event_count > 0 && result->events[0].is_client) {
             add_named_reply(run, draft, &result->events[0]);
         }
@@ -513,8 +514,8 @@ static void add_named_operations(const struct run *run, struct draft *draft) {
 /* Checks of a design are often judged long after the request that broke them. Returns its start; 0: there is none. */
 static sim_time first_named_request(const struct run *run) {
     sim_time first = SIM_NEVER;
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        const struct check_result *result = &run->checks[i].result;
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        const struct check_result *result = &run->result->checks[i].result;
         sim_time start = result->requests[0] != 0 ? result->request_began : SIM_NEVER;
         first = start < first ? start : first;
     }
@@ -524,8 +525,9 @@ static sim_time first_named_request(const struct run *run) {
 /* Whether all violated checks are about services, so that the protocols of the stores explain nothing. */
 static bool is_about_design(const struct run *run) {
     bool is_all = true;
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        is_all = is_all && (run->checks[i].result.verdict != VERDICT_VIOLATED || run->checks[i].about != NULL);
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        is_all = is_all &&
+                 (run->result->checks[i].result.verdict != VERDICT_VIOLATED || run->result->checks[i].about != NULL);
     }
     return is_all;
 }

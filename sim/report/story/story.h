@@ -2,6 +2,7 @@
 #ifndef SIM_REPORT_STORY_STORY_H
 #define SIM_REPORT_STORY_STORY_H
 
+#include "sim/judge/result.h"
 #include "sim/run/run.h"
 
 enum { STORY_LINES = 12 };

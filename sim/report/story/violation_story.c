@@ -86,7 +86,8 @@ static void add_operations(const struct run *run, const struct run_check *check,
 void violation_story_of_loss(const struct run *run, sim_time at, struct violation_story *story) {
     const struct history *history = load_history(run->load);
     *story = (struct violation_story){0};
-    for (const struct run_check *check = run->checks; check < run->checks + run->check_count; check++) {
+    for (const struct run_check *check = run->result->checks; check < run->result->checks + run->result->check_count;
+         check++) {
         const bool is_loss = check->result.verdict == VERDICT_VIOLATED && check->result.kind == VIOLATION_LOST;
         for (uint32_t i = 0; i < history->count && is_loss; i++) {
             const struct operation *it = &history->operations[i];

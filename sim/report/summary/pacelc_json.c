@@ -4,6 +4,7 @@
 #include "sim/check/checks.h"
 #include "sim/format/json.h"
 #include "sim/measure/feeds/pages.h"
+#include "sim/report/summary/pacelc_json.h"
 #include "sim/statistics/statistics.h"
 
 #include <math.h>
@@ -227,17 +228,17 @@ static void add_system(struct run *run, uint32_t system, struct json_writer *jso
 
 void pacelc_json(struct run *run, struct json_writer *json) {
     json_begin_object_lines(json, "pacelc");
-    if (pacelc_system(run, 0) == UINT32_MAX) {
+    if (run_called_system(run, 0) == UINT32_MAX) {
         json_put_null(json, "label");
         json_end(json);
         return;
     }
-    add_system(run, pacelc_system(run, 0), json);
-    if (pacelc_system(run, 1) != UINT32_MAX) {
+    add_system(run, run_called_system(run, 0), json);
+    if (run_called_system(run, 1) != UINT32_MAX) {
         json_begin_array_lines(json, "others");
-        for (uint32_t i = 1; pacelc_system(run, i) != UINT32_MAX; i++) {
+        for (uint32_t i = 1; run_called_system(run, i) != UINT32_MAX; i++) {
             json_begin_object_lines(json, NULL);
-            add_system(run, pacelc_system(run, i), json);
+            add_system(run, run_called_system(run, i), json);
             json_end(json);
         }
         json_end(json);

@@ -6,12 +6,13 @@
 #include "sim/scenario/read/alias.h"
 
 #include "sim/base/shell.h"
-#include "sim/judge/lack.h"
 #include "sim/judge/pacelc.h"
 #include "sim/load/attempts.h"
 #include "sim/machine/application.h"
 #include "sim/machine/outside.h"
 #include "sim/report/answer.h"
+#include "sim/report/reasons.h"
+#include "sim/report/summary/pacelc_json.h"
 #include "sim/report/summary/summary_budget.h"
 #include "sim/report/summary/summary_pages.h"
 #include "sim/run/additions.h"
@@ -145,8 +146,8 @@ static void add_violation(const struct run *run, const struct run_check *check, 
 
 static void add_checks(const struct run *run, struct json_writer *json) {
     json_begin_array_lines(json, "checks");
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        const struct run_check *check = &run->checks[i];
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        const struct run_check *check = &run->result->checks[i];
         json_begin_object(json, NULL);
         json_put_string(json, "name", check->name);
         if (check->about != NULL) {
@@ -169,7 +170,7 @@ static void add_checks(const struct run *run, struct json_writer *json) {
         if (check->is_claim) {
             json_put_bool(json, "claim", true);
         }
-        json_put_string(json, "detail", check->result.detail);
+        json_put_string(json, "detail", check_detail(run, check).text);
         json_put_number(json, "at_s", check->result.at < 0 ? NAN : seconds(check->result.at));
         if (check->result.verdict == VERDICT_VIOLATED) {
             add_violation(run, check, json);
@@ -184,11 +185,11 @@ static void add_checks(const struct run *run, struct json_writer *json) {
 
 static void add_unchecked(const struct run *run, struct json_writer *json) {
     json_begin_array_lines(json, "not_checked");
-    for (uint32_t i = 0; i < run->unchecked_count; i++) {
+    for (uint32_t i = 0; i < run->result->unchecked_count; i++) {
         json_begin_object(json, NULL);
-        json_put_string(json, "name", run->unchecked[i].name);
-        json_put_string(json, "system", run->scenario->systems[run->unchecked[i].system].name);
-        json_put_string(json, "detail", run->unchecked[i].why);
+        json_put_string(json, "name", run->result->unchecked[i].name);
+        json_put_string(json, "system", run->scenario->systems[run->result->unchecked[i].system].name);
+        json_put_string(json, "detail", reason_words(&run->result->unchecked[i].reason).text);
         json_end(json);
     }
     json_end(json);
@@ -212,8 +213,8 @@ static void add_expectations(const struct run *run, struct json_writer *json) {
         [EXPECT_PACELC] = "pacelc",   [EXPECT_SOMETIMES] = "sometimes", [EXPECT_LINES] = "script",
         [EXPECT_SURVIVE] = "survive", [EXPECT_LOAD] = "load",           [EXPECT_STAY] = "stay_in"};
     json_begin_array_lines(json, "expectations");
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        const struct run_expectation *judged = &run->expectations[i];
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        const struct run_expectation *judged = &run->result->expectations[i];
         const struct expectation *expectation = judged->expectation;
         json_begin_object(json, NULL);
         json_put_string(json, kinds[expectation->kind], expectation->subject);
@@ -240,8 +241,8 @@ static void add_expectations(const struct run *run, struct json_writer *json) {
         if (judged->is_gone) {
             json_put_bool(json, "gone", true);
         }
-        if (judged->detail[0] != '\0') {
-            json_put_string(json, "detail", judged->detail);
+        if (judged->reason.code != REASON_NONE) {
+            json_put_string(json, "detail", reason_words(&judged->reason).text);
         }
         json_end(json);
     }
@@ -394,8 +395,9 @@ void summary_json(struct run *run, const char *replay, const struct summary_host
     text_free(&answer);
     json_put_seed(&json, "seed", run->seed);
     json_put_format(&json, "trace_hash", "%016llx", (unsigned long long)run->trace_hash);
-    json_put_string(&json, "verdict", verdict_name(run->verdict));
-    const char *lack = lack_of_run(run);
+    json_put_string(&json, "verdict", verdict_name(result_verdict(run->result)));
+    const struct phrase advice = missing_evidence_advice(run);
+    const char *lack = advice.text[0] != '\0' ? advice.text : NULL;
     if (lack != NULL) {
         json_put_string(&json, "lack", lack);
     }

@@ -201,3 +201,16 @@ bool claimed_drift_bound(const struct system_config *system, double *ppm) {
     }
     return parameter != NULL;
 }
+
+struct scenario scenario_without_faults(const struct scenario *scenario) {
+    struct scenario calm = *scenario;
+    calm.fault_count = 0;
+    return calm;
+}
+
+bool claimed_in_partition(const struct scenario *scenario, const char *check) {
+    struct scenario parted = *scenario;
+    parted.faults = &(struct fault_config){.kind = FAULT_PARTITION};
+    parted.fault_count = 1;
+    return claimed_holds(&parted, check);
+}

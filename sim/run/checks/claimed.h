@@ -13,9 +13,13 @@ bool claimed_is_to_clients(const char *check);
  * such as a cache. That system cannot know what these clients write, so it claims nothing. */
 bool claimed_is_bypassed(const struct scenario *scenario, const char *check);
 
+/* What the models claim at least until a fault begins, they claim for this copy. It shares the scenario's arrays. */
+struct scenario scenario_without_faults(const struct scenario *scenario);
+
 /* True if the check is claimed, and tolerates all kinds of faults in the scenario. */
 bool claimed_holds(const struct scenario *scenario, const char *check);
 bool claimed_by(const struct scenario *scenario, uint32_t system, const char *check); /* the same for one system */
+bool claimed_in_partition(const struct scenario *scenario, const char *check);        /* if that were its only fault */
 
 /* The system whose claim counts. A router is only as fresh as a shard that is set to serve stale reads. */
 uint32_t claimed_maker(const struct scenario *scenario, uint32_t system, const char *check);

@@ -1,8 +1,8 @@
 #include "sim/run/checks/final_invariants.h"
 
 #include "sim/base/memory.h"
-#include "sim/judge/claims.h"
 #include "sim/machine/inspect/own_invariants.h"
+#include "sim/run/settle.h"
 
 #include <stdlib.h>
 

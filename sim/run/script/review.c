@@ -340,29 +340,11 @@ struct script_review script_review_with_transcript(const struct scenario *scenar
     return review_branch(scenario, (struct script_branch){.to = NULL}, true);
 }
 
-void script_judge_lines(const struct run *run, struct run_expectation *judged) {
-    if (run->was_stopped) {
-        judged->verdict = VERDICT_INCONCLUSIVE;
-        snprintf(judged->detail, sizeof judged->detail, "the run was stopped");
-        return;
-    }
+struct script_review script_review_of_run(const struct run *run) {
     const struct script_branch branch = script_player_branch(run->player);
-    struct script_review review = review_branch(branch.to != NULL ? branch.from : run->scenario, branch, false);
-    const bool is_met = review.failure.text[0] == '\0';
-    judged->verdict = is_met ? VERDICT_HOLDS : VERDICT_VIOLATED;
-    if (is_met) {
-        snprintf(judged->detail, sizeof judged->detail, "%u %s met", review.expectation_count,
-                 review.expectation_count == 1 ? "is" : "are");
-    } else {
-        const size_t most = sizeof judged->detail - 1;
-        size_t length = strnlen(review.failure.text, most);
-        while (((unsigned char)review.failure.text[length] & 0xc0) == 0x80) {
-            length--;
-        }
-        snprintf(judged->detail, sizeof judged->detail, "%.*s", (int)length, review.failure.text);
-    }
-    script_review_free(&review);
+    const struct script_review review = review_branch(branch.to != NULL ? branch.from : run->scenario, branch, false);
     crash_about(run->cluster);
+    return review;
 }
 
 void script_review_free(struct script_review *review) {

@@ -21,8 +21,8 @@ struct script_review script_review(const struct scenario *scenario); /* its `tra
 struct script_review script_review_with_transcript(const struct scenario *scenario);
 void script_review_free(struct script_review *review);
 
-/* Judges the expectation EXPECT_LINES of a run, by a review. */
-void script_judge_lines(const struct run *run, struct run_expectation *judged);
+/* Replays the script of a run, with the changes of its branch. */
+struct script_review script_review_of_run(const struct run *run);
 
 /* Ends the scenario's run soon after the script, so that pictures show no empty hour. */
 void script_fit_duration(struct scenario *scenario, const struct script_review *review);

@@ -3,13 +3,10 @@
 #define SIM_RUN_SCRIPT_SCOPE_H
 
 #include "sim/check/checks.h"
-#include "sim/run/run.h"
+#include "sim/scenario/scenario.h"
+#include "sim/scenario/script/script.h"
 
-/* Names the step with which the run's script leaves the claim; NULL: none does, or the run has no script. */
-const char *script_scope_find_obstacle(const struct run *run, const struct check *check);
-
-/* For a script that has been judged: whether no check, claim or expected line applies to it. */
-bool script_scope_is_empty(const struct run *run);
-const char *script_scope_explain_empty(const struct run *run); /* why, and what to do */
+/* The step with which the scenario's script leaves the claim; NULL: the claim bears all steps. */
+const struct script_step *script_find_unclaimed_step(const struct scenario *scenario, const struct check *check);
 
 #endif

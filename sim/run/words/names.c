@@ -170,11 +170,3 @@ void names_replace(const struct run *run, char *text, size_t size) {
     text_free(&changed);
     short_times(text);
 }
-
-struct named_detail names_detail(const struct run *run, const struct run_check *check) {
-    struct named_detail detail;
-    snprintf(detail.text, sizeof detail.text, "%s", check->result.detail);
-    names_replace(run, detail.text, sizeof detail.text);
-    detail.first_line = (int)strcspn(detail.text, "\n");
-    return detail;
-}

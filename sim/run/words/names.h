@@ -24,11 +24,4 @@ void names_replace(const struct run *run, char *text, size_t size);
 /* Adds the text with these names, and leaves its times as they are. Only with `has_values` does it name values. */
 void names_add(const struct run *run, const char *text, bool has_values, struct text *out);
 
-/* The detail of a check's result, after names_replace. */
-struct named_detail {
-    char text[2 * VERDICT_DETAIL_BYTES];
-    int first_line; /* its length in bytes */
-};
-struct named_detail names_detail(const struct run *run, const struct run_check *check);
-
 #endif

@@ -144,12 +144,12 @@ struct product_gap {
  * this could turn it. */
 struct product_harm {
     struct product_gap gap; /* its text follows "the model lacks" */
-    /* The checks, and the words in names of metrics, that it can turn whatever their bounds. NULL: it stops writes. */
-    const char *turns;
+    const char *turns;      /* the checks that it can turn. NULL: it stops writes */
+    uint64_t turns_metrics; /* with `turns`: it can turn the metrics with one of these words, whatever their bounds */
     /* That stop lasts as long as each fault that meets the conditions; without such a fault, it takes the whole run. */
     double
         sync_periods; /* not 0: it begins so many intervals of "disk.when" into the fault, if syncs have an interval */
-    int64_t longer;   /* not 0: it only adds this many ns to a failover, or to the times in `turns` */
+    int64_t longer;   /* not 0: it only adds this many ns to a failover, or to the times in `turns_metrics` */
     /* Not 0: it only holds up the requests for a silent broker, until this time after the fault began, in ns. */
     int64_t client_wait;
     bool needs_two_nodes; /* the loss of one node does no harm */

@@ -1,12 +1,13 @@
 #include "sim/search/cure/cure_runs.h"
 
+#include "sim/analysis/requests.h"
 #include "sim/base/memory.h"
 #include "sim/diagnose/limiting_setting.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
-#include "sim/judge/retrial.h"
 #include "sim/machine/disk/copy.h"
 #include "sim/report/expectation.h"
+#include "sim/report/reasons.h"
 #include "sim/scenario/derive.h"
 #include "sim/search/cure/aim.h"
 #include "sim/search/trial/trial.h"
@@ -74,7 +75,8 @@ static bool is_small_enough(void *context, const struct run_progress *progress) 
 
 static double sum_missed_bounds(const struct run *run) {
     double sum = 0;
-    for (const struct run_expectation *it = run->expectations; it < run->expectations + run->expectation_count; it++) {
+    for (const struct run_expectation *it = run->result->expectations;
+         it < run->result->expectations + run->result->expectation_count; it++) {
         const struct expectation *goal = it->expectation;
         if (goal->kind != EXPECT_METRIC || it->verdict != VERDICT_VIOLATED || !it->has_value) {
             continue;
@@ -104,10 +106,11 @@ static void describe_failure(const struct run *run, struct run_outcome *outcome)
     const struct run_expectation *expectation = fingerprint_expectation(run);
     struct text words = {0};
     if (check != NULL) {
-        text_add(&words, "%s: %.*s", check->label, (int)strcspn(check->result.detail, "\n"), check->result.detail);
+        const struct check_detail detail = check_detail(run, check);
+        text_add(&words, "%s: %.*s", check->label, detail.first_line, detail.text);
     } else if (expectation != NULL) {
         expectation_outcome(expectation, &words);
-        outcome->expectation = (int32_t)(expectation - run->expectations);
+        outcome->expectation = (int32_t)(expectation - run->result->expectations);
     }
     snprintf(outcome->failure, sizeof outcome->failure, "%s", words.length > 0 ? words.bytes : "");
     outcome->fingerprint = fingerprint_of(run);
@@ -115,9 +118,9 @@ static void describe_failure(const struct run *run, struct run_outcome *outcome)
 }
 
 static struct run *judge_only(const struct scenario *scenario, int32_t expectation, struct run_outcome *outcome) {
-    struct run_finding finding;
-    struct run *run = account_judge(scenario, &(struct run_options){.skips_claims = true}, &finding);
-    *outcome = (struct run_outcome){.holds = run->verdict != VERDICT_VIOLATED, .expectation = -1};
+    struct run *run = evaluate(scenario, &(struct run_options){.skips_claims = true}, NULL);
+    const struct run_finding finding = run_report_failure(run);
+    *outcome = (struct run_outcome){.holds = result_verdict(run->result) != VERDICT_VIOLATED, .expectation = -1};
     if (!outcome->holds) {
         describe_failure(run, outcome);
     }
@@ -127,8 +130,8 @@ static struct run *judge_only(const struct scenario *scenario, int32_t expectati
     }
     if (expectation >= 0) {
         struct text value = {0};
-        outcome->holds = outcome->holds && run->expectations[expectation].verdict == VERDICT_HOLDS;
-        expectation_result(&run->expectations[expectation], &value);
+        outcome->holds = outcome->holds && run->result->expectations[expectation].verdict == VERDICT_HOLDS;
+        expectation_result(&run->result->expectations[expectation], &value);
         snprintf(outcome->value, sizeof outcome->value, "%s", value.length > 0 ? value.bytes : "");
         text_free(&value);
     }
@@ -152,12 +155,18 @@ static void measure_symptom(const struct cure_goal *goal, const struct run *run,
 static struct run *make_account(struct cure_search *search, const struct scenario *scenario, bool names_limits,
                                 struct cure_result *result) {
     const struct run_options options = {
-        .is_one_of_many = true, .names_limits = names_limits, .progress = is_small_enough, .progress_context = search};
+        .is_one_of_many = true, .progress = is_small_enough, .progress_context = search};
     const bool is_trial = !names_limits && !account_blames_no_fault(&search->goal.account.findings);
-    struct run *run = (is_trial ? account_execute_trial : account_execute)(scenario, &options, &search->goal.setting,
-                                                                           &result->account);
+    struct run *run =
+        evaluate(scenario, &options,
+                 &(struct evaluation_plan){.setting = &search->goal.setting,
+                                           .control = is_trial ? CONTROL_IF_NEEDED : CONTROL_IF_AFFORDABLE});
+    if (names_limits) {
+        diagnose_limits(run);
+    }
+    run_report_take(run, &result->account);
     result->cut_off = aim_cut_off_columns(&search->goal.setting, scenario);
-    result->elections = retrial_leader_changes(run, scenario->workloads[0].target);
+    result->elections = run_leader_changes(run, scenario->workloads[0].target);
     result->early_faults = count_early_faults(run);
     result->has_leader = cluster_leader(run->cluster, scenario->workloads[0].target) != NODE_NONE;
     result->lacks_copy = lacks_copy(run);

@@ -2,6 +2,7 @@
 #ifndef SIM_SEARCH_CURE_CURE_RUNS_H
 #define SIM_SEARCH_CURE_CURE_RUNS_H
 
+#include "sim/report/run_report.h"
 #include "sim/search/cure/cure_search.h"
 #include "sim/search/trial/fingerprint.h"
 

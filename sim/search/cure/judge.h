@@ -4,6 +4,7 @@
 
 #include "sim/base/units.h"
 #include "sim/evaluate/evaluate.h"
+#include "sim/report/run_report.h"
 #include "sim/search/cure/change.h"
 #include "sim/search/cure/symptom.h"
 

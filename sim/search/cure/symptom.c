@@ -56,9 +56,10 @@ static struct cure_symptom measure_metric(const struct cure_goal *goal, const st
         if (!measures_value(run->measures, goal->metric, measures_find_window(run->measures, "all"), &value)) {
             value = (double)NAN;
         }
-    } else if ((uint32_t)goal->expectation < run->expectation_count && run->expectations[goal->expectation].has_value) {
-        bound = run->expectations[goal->expectation].expectation;
-        value = run->expectations[goal->expectation].value;
+    } else if ((uint32_t)goal->expectation < run->result->expectation_count &&
+               run->result->expectations[goal->expectation].has_value) {
+        bound = run->result->expectations[goal->expectation].expectation;
+        value = run->result->expectations[goal->expectation].value;
     }
     if (isnan(value)) {
         return (struct cure_symptom){.value = value, .amount = (double)INFINITY};

@@ -4,6 +4,7 @@
 #define SIM_SEARCH_CURE_SYMPTOM_H
 
 #include "sim/evaluate/evaluate.h"
+#include "sim/report/run_report.h"
 
 struct cure_goal;
 

@@ -8,6 +8,7 @@
 #include "sim/check/trait_values.h"
 #include "sim/format/json.h"
 #include "sim/judge/claims.h"
+#include "sim/run/checks/assumptions.h"
 #include "sim/run/checks/claimed.h"
 #include "sim/run/words/phrase.h"
 #include "sim/scenario/derive.h"
@@ -39,7 +40,7 @@ bool cut_plan_checks(const struct cut_plan *plan, const char *check) {
 static bool is_claimed_of_data(const struct scenario *parted, const struct check *check) {
     return check->judge != NULL && !check->is_always && check->owner == CHECK_OF_DATA && is_of_safety(check) &&
            check_understands(check, &parted->workloads[0]) && claimed_holds(parted, check->name) &&
-           claims_find_broken_condition(parted, check, parted->workloads[0].target) == NULL;
+           assumption_broken_by(parted, check, parted->workloads[0].target) == ASSUMES_NOTHING;
 }
 
 /* Keeps the scenario's checks of safety, and adds those that its models claim under partitions. Linearizability implies

@@ -6,7 +6,10 @@
 #include "sim/check/progress/majority.h"
 #include "sim/check/progress/progress.h"
 #include "sim/check/progress/stability.h"
+#include "sim/evaluate/evaluate.h"
+#include "sim/judge/result.h"
 #include "sim/measure/evidence.h"
+#include "sim/report/reasons.h"
 #include "sim/run/branch.h"
 #include "sim/run/words/names.h"
 #include "sim/search/gameday/cut_clients.h"
@@ -262,18 +265,19 @@ static void heal(const struct cut_plan *plan, struct cut_result *result) {
 }
 
 static void check_safety(struct run *run, struct cut_result *result) {
-    run_conclude(run);
+    evaluation_finish(run);
     const struct run_check *failure = run_first_failure(run);
     if (failure != NULL) {
-        const struct named_detail detail = names_detail(run, failure);
+        const struct check_detail detail = check_detail_with_names(run, failure);
         const int length =
             snprintf(result->broken, sizeof result->broken, "%s: %.*s", failure->label, detail.first_line, detail.text);
         if (length >= (int)sizeof result->broken) { /* half a value would be a wrong value */
             *strrchr(result->broken, strchr(result->broken, ';') != NULL ? ';' : ' ') = '\0';
         }
     }
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        result->is_open |= run->checks[i].result.verdict == VERDICT_INCONCLUSIVE && run->checks[i].result.looked_at > 0;
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        result->is_open |= run->result->checks[i].result.verdict == VERDICT_INCONCLUSIVE &&
+                           run->result->checks[i].result.looked_at > 0;
     }
 }
 
@@ -383,7 +387,7 @@ static void rewind_run(struct cut_plan *plan) {
         return;
     }
     plan->branch = memory_new(1, sizeof *plan->branch);
-    plan->run = run_prepare(plan->scenario, &(struct run_options){.skips_claims = true});
+    plan->run = evaluation_begin(plan->scenario, &(struct run_options){.skips_claims = true}, &evaluation_of_rows);
     run_until(plan->run, plan->saved_at);
     if (!scenario_has_programs(plan->scenario)) {
         plan->start = run_save(plan->run, NULL);

@@ -4,8 +4,9 @@
 #include "sim/evaluate/evaluate.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
-#include "sim/judge/lack.h"
 #include "sim/report/expectation.h"
+#include "sim/report/reasons.h"
+#include "sim/report/run_report.h"
 #include "sim/run/words/names.h"
 #include "sim/scenario/derive.h"
 #include "sim/search/trial/trial.h"
@@ -109,15 +110,15 @@ struct set_result {
 
 static void describe(const struct run *run, const struct run_finding *finding, struct set_result *one) {
     struct text text = {0};
-    for (uint32_t i = 0; i < run->check_count && text.length == 0; i++) {
-        if (run_check_is_unexpected(run, &run->checks[i])) {
-            const struct named_detail detail = names_detail(run, &run->checks[i]);
-            text_add(&text, "%s: %.*s", run->checks[i].label, detail.first_line, detail.text);
+    for (uint32_t i = 0; i < run->result->check_count && text.length == 0; i++) {
+        if (run_check_is_unexpected(&run->result->checks[i])) {
+            const struct check_detail detail = check_detail_with_names(run, &run->result->checks[i]);
+            text_add(&text, "%s: %.*s", run->result->checks[i].label, detail.first_line, detail.text);
         }
     }
-    for (uint32_t i = 0; i < run->expectation_count && text.length == 0; i++) {
-        if (run->expectations[i].verdict == VERDICT_VIOLATED) {
-            expectation_outcome(&run->expectations[i], &text);
+    for (uint32_t i = 0; i < run->result->expectation_count && text.length == 0; i++) {
+        if (run->result->expectations[i].verdict == VERDICT_VIOLATED) {
+            expectation_outcome(&run->result->expectations[i], &text);
         }
     }
     if (text.length == 0 && finding != NULL) {
@@ -130,8 +131,8 @@ static void describe(const struct run *run, const struct run_finding *finding, s
 /* Notes whether anything had a verdict, and the first expectation or violated claim that had none. */
 static void note_scope(const struct run *run, struct set_result *one) {
     struct text text = {0};
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        const struct run_expectation *judged = &run->expectations[i];
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        const struct run_expectation *judged = &run->result->expectations[i];
         if (judged->verdict != VERDICT_INCONCLUSIVE) {
             one->has_judged = true;
         } else if (text.length == 0 && judged->expectation->kind != EXPECT_SOMETIMES) {
@@ -139,16 +140,17 @@ static void note_scope(const struct run *run, struct set_result *one) {
             expectation_outcome(judged, &text);
         }
     }
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        one->has_judged |= run->checks[i].is_claim;
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        one->has_judged |= run->result->checks[i].is_claim;
     }
-    if (lack_reason(run) != NULL) {
+    if (result_missing_evidence(run->result) != NULL) {
         one->is_undecided = true;
-        text_add(&text, "%sthe models' claims (%s)", text.length > 0 ? "; " : "", lack_reason(run));
+        text_add(&text, "%sthe models' claims (%s)", text.length > 0 ? "; " : "", missing_evidence_words(run).text);
     }
-    for (uint32_t i = 0; i < run->unchecked_count && text.length == 0; i++) {
-        if (run->unchecked[i].is_excused) {
-            text_add(&text, "%s (%s)", run->unchecked[i].name, run->unchecked[i].why);
+    for (uint32_t i = 0; i < run->result->unchecked_count && text.length == 0; i++) {
+        if (run->result->unchecked[i].is_excused) {
+            text_add(&text, "%s (%s)", run->result->unchecked[i].name,
+                     reason_words(&run->result->unchecked[i].reason).text);
         }
     }
     snprintf(one->unchecked, sizeof one->unchecked, "%s", text.bytes != NULL ? text.bytes : "");
@@ -170,10 +172,11 @@ static struct set_result try_set(const struct scenario *scenario, const struct g
     chosen->seed = seed;
     trial_watch();
     struct run_account *account = memory_new(1, sizeof *account);
-    struct run *run = account_execute_trial(
-        chosen, &(struct run_options){.skips_claims = scenario_expects_violation(scenario)}, NULL, account);
+    struct run *run = evaluate(chosen, &(struct run_options){.skips_claims = scenario_expects_violation(scenario)},
+                               &(struct evaluation_plan){.control = CONTROL_IF_NEEDED});
+    run_report_take(run, account);
     one.findings = account->findings;
-    one.is_broken = run->verdict == VERDICT_VIOLATED;
+    one.is_broken = result_verdict(run->result) == VERDICT_VIOLATED;
     one.has_judged = one.is_broken;
     one.failed = account->cells.without_faults.share;
     for (uint32_t i = 1; i < account->cells.period_count; i++) {

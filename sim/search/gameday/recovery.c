@@ -4,6 +4,7 @@
 #include "sim/analysis/service/table.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/format/json.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
@@ -308,7 +309,7 @@ static int try_case(void *context, uint64_t task, struct text *out) {
     struct scenario *scenario = scenario_parse(text.bytes, text.length, trying->scenario->path, &reading, &errors);
     if (scenario != NULL) {
         trial_watch();
-        struct run *run = run_execute(scenario, &(struct run_options){.skips_claims = true});
+        struct run *run = evaluate(scenario, &(struct run_options){.skips_claims = true}, &evaluation_of_rows);
         judge_run(run, trying->recovery, &finding);
         used_systems_mark(run, is_used);
         run_free(run);

@@ -7,6 +7,7 @@
 #include "sim/check/progress/changes.h"
 #include "sim/format/json.h"
 #include "sim/judge/claims.h"
+#include "sim/run/checks/assumptions.h"
 #include "sim/run/checks/claimed.h"
 #include "sim/scenario/derive.h"
 #include "sim/search/hunt/bounded/bounded_faults.h"
@@ -586,7 +587,7 @@ static bool is_claimed_under_own_faults(const struct scenario *draft, const stru
         return false;
     }
     for (uint32_t i = 0; !is_asked && i < draft->system_count; i++) {
-        if (claims_find_broken_condition(draft, check, i) != NULL) {
+        if (assumption_broken_by(draft, check, i) != ASSUMES_NOTHING) {
             return false;
         }
     }
@@ -630,7 +631,8 @@ static bool guards_data(const struct swarm *swarm, const struct scenario *draft,
     const struct swarm_options *options = swarm->options;
     const bool is_of_writes = text_is_same(check->name, "no-lost-writes") && options->keeps_writes;
     const bool is_of_messages = text_is_same(check->name, "at-least-once") && options->keeps_messages;
-    if ((!is_of_writes && !is_of_messages) || !options->adds_unclaimed || claims_rely_on_clients(draft, check)) {
+    if ((!is_of_writes && !is_of_messages) || !options->adds_unclaimed ||
+        assumption_of_clients_is_broken(draft, check)) {
         return false;
     }
     for (uint32_t i = 0; i < draft->workload_count; i++) {
@@ -667,7 +669,7 @@ void swarm_add_expectations(const struct swarm *swarm, const struct scenario *dr
         if (swarm->options->adds_unclaimed && own != NULL && json_get(own, "seeds") == NULL) {
             is_wanted = is_wanted || swarm->has_own_faults || has_room(swarm, row);
         }
-        if (own == NULL && swarm->options->model == NULL && claims_rely_on_clients(draft, row)) {
+        if (own == NULL && swarm->options->model == NULL && assumption_of_clients_is_broken(draft, row)) {
             is_wanted = false;
         }
         if (swarm_is_demanding(swarm->options, swarm->seed) && !is_violated) {

@@ -7,6 +7,7 @@
 #include "sim/check/progress/majority.h"
 #include "sim/format/json.h"
 #include "sim/judge/claims.h"
+#include "sim/run/settle.h"
 #include "sim/scenario/derive.h"
 #include "sim/search/hunt/swarm_internal.h"
 

@@ -2,6 +2,7 @@
 #include "sim/check/progress/progress.h"
 #include "sim/format/json.h"
 #include "sim/judge/claims.h"
+#include "sim/run/settle.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/product/like.h"
 #include "sim/scenario/real_server.h"

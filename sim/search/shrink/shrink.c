@@ -7,6 +7,7 @@
 #include "sim/format/json.h"
 #include "sim/host/stop.h"
 #include "sim/run/checks/claimed.h"
+#include "sim/run/settle.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/figure.h"
 #include "sim/scenario/guess.h"

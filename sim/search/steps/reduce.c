@@ -1,8 +1,10 @@
 #include "sim/search/steps/reduce.h"
 
 #include "sim/check/checks.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/format/json.h"
 #include "sim/host/stop.h"
+#include "sim/report/reasons.h"
 #include "sim/search/steps/reduction.h"
 #include "sim/search/trial/script_tree.h"
 
@@ -51,9 +53,10 @@ static bool file_fails(const struct reduction *reduction, const struct text *fil
     if (scenario == NULL) {
         return false;
     }
-    struct run *run = run_prepare(scenario, &(struct run_options){.catches_assertions = true});
+    struct run *run =
+        evaluation_begin(scenario, &(struct run_options){.catches_assertions = true}, &evaluation_of_rows);
     run_advance(run, scenario->duration, UINT64_MAX); /* even after an interruption */
-    run_conclude(run);
+    evaluation_finish(run);
     const bool fails = replay_find_violated(run, reduction->check) != NULL;
     run_free(run);
     scenario_free(scenario);
@@ -145,7 +148,8 @@ static bool is_not_stopped(void *context, const struct run_progress *progress) {
 
 /* Removing steps would change what such a line is about. */
 static const struct run_expectation *find_unmet_lines(const struct run *run) {
-    for (const struct run_expectation *it = run->expectations; it < run->expectations + run->expectation_count; it++) {
+    for (const struct run_expectation *it = run->result->expectations;
+         it < run->result->expectations + run->result->expectation_count; it++) {
         if (it->expectation->kind == EXPECT_LINES && it->verdict == VERDICT_VIOLATED) {
             return it;
         }
@@ -163,7 +167,7 @@ static bool is_of_safety(const struct run_check *violated) {
 /* The run's failure if that is one of safety. Otherwise the earliest such violation, even if it is expected. */
 static const struct run_check *violation_of_safety(const struct run *run) {
     const struct run_check *failure = run_first_failure(run), *first = NULL;
-    for (const struct run_check *it = run->checks; it < run->checks + run->check_count; it++) {
+    for (const struct run_check *it = run->result->checks; it < run->result->checks + run->result->check_count; it++) {
         if (it->result.verdict == VERDICT_VIOLATED && is_of_safety(it) &&
             (first == NULL || it->result.at < first->result.at)) {
             first = it;
@@ -174,13 +178,16 @@ static const struct run_check *violation_of_safety(const struct run *run) {
 
 struct reduce_result reduce_failure(const struct scenario *scenario, const struct reduce_options *options) {
     struct traced_run traced = {0};
-    struct run *run = run_execute(scenario, &(struct run_options){.stop_at_violation = true,
-                                                                  .catches_assertions = true,
-                                                                  .watch = watch_traced_run,
-                                                                  .watch_context = &traced,
-                                                                  .progress = is_not_stopped});
+    struct run *run = evaluate(scenario,
+                               &(struct run_options){.stop_at_violation = true,
+                                                     .catches_assertions = true,
+                                                     .watch = watch_traced_run,
+                                                     .watch_context = &traced,
+                                                     .progress = is_not_stopped},
+                               &evaluation_of_rows);
     const struct run_check *violated = violation_of_safety(run);
-    struct reduce_result result = {.outcome = run->verdict == VERDICT_VIOLATED ? REDUCE_NOT_SAFETY : REDUCE_NO_FAILURE};
+    struct reduce_result result = {.outcome = result_verdict(run->result) == VERDICT_VIOLATED ? REDUCE_NOT_SAFETY
+                                                                                              : REDUCE_NO_FAILURE};
     snprintf(result.check, sizeof result.check, "%s", violated != NULL ? violated->name : "");
     if (run->was_stopped) {
         result.outcome = violated != NULL ? REDUCE_NOT_REPLAYED : REDUCE_UNKNOWN;
@@ -188,7 +195,7 @@ struct reduce_result reduce_failure(const struct scenario *scenario, const struc
     } else if (violated == NULL && find_unmet_lines(run) != NULL) {
         result.outcome = REDUCE_UNMET_LINE;
         snprintf(result.check, sizeof result.check, "%s", find_unmet_lines(run)->expectation->subject);
-        text_add(&result.script, "%s", find_unmet_lines(run)->detail);
+        text_add(&result.script, "%s", reason_words(&find_unmet_lines(run)->reason).text);
     } else if (violated != NULL) {
         const struct reduce_result named = result;
         result = reduce_trace(scenario, &traced.trace, named.check, options);

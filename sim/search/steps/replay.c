@@ -3,8 +3,10 @@
 #include "sim/base/memory.h"
 #include "sim/base/visible.h"
 #include "sim/check/checks.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/host/stop.h"
 #include "sim/machine/inspect/step_watcher.h"
+#include "sim/report/reasons.h"
 #include "sim/run/script/pending.h"
 #include "sim/run/script/player.h"
 #include "sim/scenario/derive.h"
@@ -50,7 +52,8 @@ struct step_replay *replay_new(const struct scenario *parent, const cJSON *tree,
     }
     struct step_replay *replay = memory_new(1, sizeof *replay);
     const struct run_options options = {.skips_claims = true, .stop_at_violation = true, .catches_assertions = true};
-    *replay = (struct step_replay){.scenario = scenario, .run = run_prepare(scenario, &options), .check = check};
+    *replay = (struct step_replay){
+        .scenario = scenario, .run = evaluation_begin(scenario, &options, &evaluation_of_rows), .check = check};
     run_advance(replay->run, 0, UINT64_MAX); /* ends the warm-up */
     script_player_take(replay->run->player, NULL);
     replay->start = run_save(replay->run, NULL);
@@ -265,7 +268,7 @@ static void replay_step(struct step_replay *replay, const struct replay_order *o
 }
 
 const struct run_check *replay_find_violated(const struct run *run, const char *check) {
-    for (const struct run_check *it = run->checks; it < run->checks + run->check_count; it++) {
+    for (const struct run_check *it = run->result->checks; it < run->result->checks + run->result->check_count; it++) {
         if (it->result.verdict == VERDICT_VIOLATED && text_is_same(it->name, check)) {
             return it;
         }
@@ -284,7 +287,7 @@ bool replay_fails(struct step_replay *replay, const struct replay_order *order) 
         replay_step(replay, order, order->trace->steps[i]);
     }
     world_stop(run->world);
-    run_conclude(run);
+    evaluation_finish(run);
     const struct run_check *violated = replay_find_violated(run, replay->check);
     if (violated == NULL) {
         return false;
@@ -296,7 +299,8 @@ bool replay_fails(struct step_replay *replay, const struct replay_order *order) 
         order->taken->count--;
     }
     if (order->detail != NULL) {
-        text_add(order->detail, "%.*s", (int)strcspn(violated->result.detail, "\n"), violated->result.detail);
+        const struct check_detail detail = check_detail(run, violated);
+        text_add(order->detail, "%.*s", detail.first_line, detail.text);
         visible_make_line(order->detail->bytes, order->detail->length);
     }
     return true;

@@ -2,6 +2,7 @@
 #ifndef SIM_SEARCH_STEPS_REPLAY_H
 #define SIM_SEARCH_STEPS_REPLAY_H
 
+#include "sim/judge/result.h"
 #include "sim/search/steps/trace.h"
 
 #include <cjson/cJSON.h>

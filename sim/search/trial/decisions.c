@@ -1,5 +1,6 @@
 #include "sim/search/trial/decisions.h"
 
+#include "sim/evaluate/evaluate.h"
 #include "sim/format/file.h"
 
 #include <inttypes.h>
@@ -44,7 +45,7 @@ static void add_probe(const struct run *run, const struct probe *probe, struct t
 static void decide(const struct scenario *scenario, struct text *out) {
     struct run_options options = {
         .skips_claims = true, .keep_probes = true, .keep_samples = true, .stop_at_violation = true, .linear_steps = 1};
-    struct run *run = run_execute(scenario, &options);
+    struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
     struct probe_reader reader = probes_read(&run->probes, cluster_node_count(run->cluster));
     for (struct probe probe; probes_next(&reader, &probe);) {
         add_probe(run, &probe, out);

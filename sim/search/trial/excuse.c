@@ -1,7 +1,8 @@
 #include "sim/search/trial/excuse.h"
 
 #include "sim/base/memory.h"
-#include "sim/judge/fresh_cluster.h"
+#include "sim/evaluate/evaluate.h"
+#include "sim/run/settle.h"
 #include "sim/search/trial/quiet_time.h"
 
 #include <assert.h>
@@ -32,7 +33,7 @@ static bool has_backlog(const struct scenario *scenario) {
     drained.workloads = workloads;
     drained.expectation_count = 0;
     drained.duration = given_up + SIM_SECOND;
-    struct run *run = run_execute(&drained, &unjudged);
+    struct run *run = evaluate(&drained, &unjudged, &evaluation_of_rows);
     bool is_busy = false;
     for (uint32_t i = 0; i < drained.system_count; i++) {
         is_busy = is_busy || measures_worked_at(run->measures, i) > given_up;
@@ -42,8 +43,8 @@ static bool has_backlog(const struct scenario *scenario) {
     return is_busy;
 }
 
-static void note_violation(void *is_violated, const struct run *fresh) {
-    *(bool *)is_violated = fresh->expectations[0].verdict == VERDICT_VIOLATED;
+static void read_violation(const struct run *fresh, const struct rerun *, void *is_violated) {
+    *(bool *)is_violated = fresh->result->expectations[0].verdict == VERDICT_VIOLATED;
 }
 
 static bool fails_when_fresh(const struct scenario *scenario, const struct trial *failed) {
@@ -52,8 +53,9 @@ static bool fails_when_fresh(const struct scenario *scenario, const struct trial
     bool is_violated = false;
     assert(asked >= 0); /* a trial judges no claims */
     plain.expectation_count = 0;
-    struct run *run = run_execute(&plain, &unjudged);
-    fresh_cluster_run(run, 0, 0, &scenario->expectations[asked], note_violation, &is_violated);
+    struct run *run = evaluate(&plain, &unjudged, &evaluation_of_rows);
+    const struct rerun fresh = {RERUN_FRESH_CLUSTER, .only = &scenario->expectations[asked], .read = read_violation};
+    is_violated = run_again(run, &fresh, &is_violated) == RERUN_RAN && is_violated;
     run_free(run);
     return is_violated;
 }

@@ -2,6 +2,7 @@
 
 #include "sim/machine/inspect/step_watcher.h"
 #include "sim/report/expectation.h"
+#include "sim/report/reasons.h"
 #include "sim/run/crash.h"
 
 #include <stdio.h>
@@ -31,17 +32,17 @@ const struct run_expectation *fingerprint_expectation(const struct run *run) {
     if (run_first_failure(run) != NULL) {
         return NULL;
     }
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        if (run->expectations[i].verdict == VERDICT_VIOLATED) {
-            return &run->expectations[i];
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        if (run->result->expectations[i].verdict == VERDICT_VIOLATED) {
+            return &run->result->expectations[i];
         }
     }
     return NULL;
 }
 
 const struct run_expectation *fingerprint_bound(const struct run *run) {
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        const struct run_expectation *judged = &run->expectations[i];
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        const struct run_expectation *judged = &run->result->expectations[i];
         if (judged->verdict == VERDICT_VIOLATED && judged->expectation->kind == EXPECT_METRIC) {
             return judged;
         }
@@ -102,7 +103,7 @@ struct fingerprint fingerprint_of(const struct run *run) {
     snprintf(fingerprint.text, sizeof fingerprint.text, "%s: ", check->name);
     /* Details from checks of histories describe single operations, so their pattern says nothing about the failure. */
     if (check->system != UINT32_MAX) {
-        add_shape(&fingerprint, check->result.detail);
+        add_shape(&fingerprint, check_detail(run, check).text);
     } else {
         fingerprint.text[strlen(check->name)] = '\0';
     }

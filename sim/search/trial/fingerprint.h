@@ -9,6 +9,7 @@
 #define SIM_SEARCH_TRIAL_FINGERPRINT_H
 
 #include "sim/check/finding_kinds.h"
+#include "sim/judge/result.h"
 #include "sim/run/run.h"
 
 enum { FINGERPRINT_BYTES = 240 };

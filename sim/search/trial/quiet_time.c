@@ -3,6 +3,7 @@
 #include "sim/check/checks.h"
 #include "sim/check/progress/majority.h"
 #include "sim/format/json.h"
+#include "sim/run/settle.h"
 #include "sim/scenario/derive.h"
 
 #include <assert.h>
@@ -74,7 +75,7 @@ void quiet_time_add(const struct scenario *scenario, const struct trial *failed,
         json_set_time(root, "duration", scenario->duration + run_progress_limit(scenario));
         return;
     }
-    json_set_time(root, "duration", scenario->duration + claims_quiet_time(scenario));
+    json_set_time(root, "duration", scenario->duration + settle_quiet_time(scenario));
 }
 
 struct scenario *quiet_time_scenario(const struct scenario *scenario, const struct trial *failed) {

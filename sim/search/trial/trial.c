@@ -9,11 +9,13 @@
 #include "sim/format/json.h"
 #include "sim/host/worker_process.h"
 #include "sim/host/workers.h"
-#include "sim/judge/lack.h"
+#include "sim/judge/vacuous.h"
 #include "sim/machine/application.h"
 #include "sim/machine/inspect/step_watcher.h"
 #include "sim/machine/outside.h"
 #include "sim/report/expectation.h"
+#include "sim/report/reasons.h"
+#include "sim/report/run_report.h"
 #include "sim/run/checks/claimed.h"
 #include "sim/run/crash.h"
 #include "sim/run/words/names.h"
@@ -30,10 +32,10 @@ void trial_watch(void) {
 }
 
 static bool has_judged_check(const struct run *run) {
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        const struct check_result *result = &run->checks[i].result;
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        const struct check_result *result = &run->result->checks[i].result;
         if (result->verdict != VERDICT_INCONCLUSIVE && result->looked_at > 0 &&
-            !lack_is_idle_check(run, &run->checks[i])) {
+            !vacuous_is_idle_check(run, &run->result->checks[i])) {
             return true;
         }
     }
@@ -56,8 +58,8 @@ static bool is_answered(const struct run_expectation *one) {
 
 static uint64_t goals_judged(const struct run *run) {
     uint64_t judged = 0;
-    for (uint32_t i = 0; i < run->expectation_count && i < 64; i++) {
-        judged |= (uint64_t)is_answered(&run->expectations[run->expectation_count - 1 - i]) << i;
+    for (uint32_t i = 0; i < run->result->expectation_count && i < 64; i++) {
+        judged |= (uint64_t)is_answered(&run->result->expectations[run->result->expectation_count - 1 - i]) << i;
     }
     return judged;
 }
@@ -112,7 +114,7 @@ static void note_end(const struct run *run, struct trial *trial) {
     const uint32_t system =
         majority_system(scenario->systems, scenario->system_count, scenario->workloads[last].target);
     trial->has_live_quorum = quorums_is_one_live(run->cluster, &scenario->systems[system]);
-    for (const struct run_check *it = run->checks; it < run->checks + run->check_count; it++) {
+    for (const struct run_check *it = run->result->checks; it < run->result->checks + run->result->check_count; it++) {
         const bool is_of_end = (text_is_same(it->name, MAJORITY_CHECK) && it->workload == last) ||
                                text_has_word("convergence expiry", it->name);
         if (is_of_end && it->result.verdict == VERDICT_HOLDS) {
@@ -129,24 +131,24 @@ static struct trial read_trial(const struct run *run, bool has_checks, const str
     const struct run_check *check = has_checks ? run_first_failure(run) : NULL;
     sim_time healed;
     trial.fingerprint = has_checks ? fingerprint_of(run) : fingerprint_of_bound(fingerprint_bound(run));
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        const struct run_check *open = &run->checks[i];
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        const struct run_check *open = &run->result->checks[i];
         if (open->result.verdict != VERDICT_INCONCLUSIVE) {
             check_set_add(&trial.checks_judged, open->name);
         }
-        if (open->is_baseless) {
+        if (open->is_vacuous) {
             check_set_add(&trial.checks_empty, open->name);
         }
         const bool is_named = !trial.is_inconclusive || text_is_same(open->name, "assertion");
-        if (open->result.verdict == VERDICT_INCONCLUSIVE && !open->is_baseless && is_named) {
+        if (open->result.verdict == VERDICT_INCONCLUSIVE && !open->is_vacuous && is_named) {
             trial.is_inconclusive = true;
             snprintf(trial.open_check, sizeof trial.open_check, "%s", open->name);
-            snprintf(trial.open_why, sizeof trial.open_why, "%.*s", (int)strcspn(open->result.detail, "\n"),
-                     open->result.detail);
+            const struct check_detail why = check_detail(run, open);
+            snprintf(trial.open_why, sizeof trial.open_why, "%.*s", why.first_line, why.text);
         }
     }
-    trial.lacks_chance = run->verdict == VERDICT_INCONCLUSIVE;
-    trial.is_untested = lack_reason(run) != NULL;
+    trial.lacks_chance = result_verdict(run->result) == VERDICT_INCONCLUSIVE;
+    trial.is_untested = result_missing_evidence(run->result) != NULL;
     note_programs(run, &trial);
     note_end(run, &trial);
     assertion_tally_keep(run->cluster);
@@ -175,7 +177,7 @@ static struct trial read_trial(const struct run *run, bool has_checks, const str
         trial.is_of_load_test = strcmp(check->name, "tests-pass") == 0 && check->result.kind == VIOLATION_EXIT &&
                                 application_member_of(run->cluster, check->result.events[0].who).is_load;
         trial.misses_bound = fingerprint_bound(run) != NULL;
-        const struct named_detail detail = names_detail(run, check);
+        const struct check_detail detail = check_detail_with_names(run, check);
         snprintf(trial.detail, sizeof trial.detail, "%.*s", detail.first_line, detail.text);
     } else {
         const struct run_expectation *broken = has_checks ? fingerprint_expectation(run) : fingerprint_bound(run);
@@ -195,10 +197,10 @@ struct trial trial_of_run(const struct run *run) {
 }
 
 static struct trial try_run(const struct scenario *scenario, uint64_t checker_steps, enum judged judged) {
-    struct run_finding finding = {.kind = FINDING_KINDS};
     struct run_options options = trial_options(scenario, checker_steps);
-    struct run *run =
-        judged == JUDGES_FINDINGS ? account_judge(scenario, &options, &finding) : run_execute(scenario, &options);
+    struct run *run = evaluate(scenario, &options, judged == JUDGES_FINDINGS ? NULL : &evaluation_of_rows);
+    const struct run_finding finding =
+        judged == JUDGES_FINDINGS ? run_report_failure(run) : (struct run_finding){.kind = FINDING_KINDS};
     const struct trial trial = read_trial(run, judged != JUDGES_BOUNDS, &finding);
     run_free(run);
     return trial;
@@ -349,7 +351,8 @@ static int find_broken_claim(void *context, uint64_t task, struct text *out) {
     (void)task;
     const struct claim_search *search = context;
     trial_watch();
-    struct run *run = run_execute(search->scenario, &(struct run_options){.is_lean = true, .stop_at_violation = true});
+    struct run *run = evaluate(search->scenario, &(struct run_options){.is_lean = true, .stop_at_violation = true},
+                               &evaluation_of_rows);
     const struct run_check *failure = run_first_failure(run);
     text_add(out, "%s", failure != NULL && failure->is_claim ? failure->name : "");
     run_free(run);
@@ -400,7 +403,7 @@ static int run_to_end(void *context, uint64_t task, struct text *out) {
     (void)task, (void)out;
     const struct run_options options = {.linear_steps = 1, .skips_claims = true};
     trial_watch();
-    run_free(run_execute(*(const struct scenario *const *)context, &options));
+    run_free(evaluate(*(const struct scenario *const *)context, &options, &evaluation_of_rows));
     return 0;
 }
 

@@ -1,6 +1,7 @@
 #include "sim/search/why/late_messages.h"
 
 #include "sim/base/memory.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/host/workers.h"
 #include "sim/run/branch.h"
 #include "sim/run/words/names.h"
@@ -75,7 +76,7 @@ static int by_arrival(const void *a, const void *b) {
 
 static struct run *begin_run(const struct search *search) {
     const struct run_options options = trial_options(&search->scenario, TRIAL_CHECKER_STEPS);
-    return run_prepare(&search->scenario, &options);
+    return evaluation_begin(&search->scenario, &options, &evaluation_of_rows);
 }
 
 /* Runs up to the moment after the last suspect was handled. */
@@ -98,7 +99,7 @@ static bool ends_in_failure(struct search *search, struct run *run) {
     char check[FINGERPRINT_BYTES];
     const uint64_t before = world_events(run->world);
     run_until(run, search->scenario.duration);
-    run_conclude(run);
+    evaluation_finish(run);
     search->events += world_events(run->world) - before;
     const struct fingerprint fingerprint = fingerprint_of(run);
     return strcmp(fingerprint_check_name(&fingerprint, check, sizeof check), search->check) == 0;

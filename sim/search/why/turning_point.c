@@ -6,6 +6,7 @@
 #include "sim/host/cores.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
+#include "sim/report/run_report.h"
 #include "sim/run/branch.h"
 #include "sim/search/why/turning_point_event.h"
 
@@ -39,22 +40,21 @@ static enum turning_outcome *outcomes_of(const struct search *search, uint32_t m
     return search->outcomes + (size_t)moment * search->turning->futures;
 }
 
-/* An account watches its run from the start, so such a branch cannot begin with a snapshot. */
+/* An analysis watches its run from the start, so such a branch cannot begin with a snapshot. */
 static bool future_has_finding(const struct search *search, uint64_t future) {
     const struct turning_moment *moment = &search->turning->moments[search->asked];
     struct scenario scenario = *search->run->scenario;
     struct run_account *account = memory_new(1, sizeof *account);
-    struct accountant *accountant;
-    struct run *run = account_prepare(&scenario, &search->run->options, NULL, account, &accountant);
+    struct run *run = evaluation_begin(&scenario, &search->run->options, NULL);
     run_until(run, moment->at - 1);
     run_advance(run, moment->at, moment->events - world_events(run->world));
     run_choose_future(run, future);
-    if (scenario.chance.seed == 0 || scenario.chance.from > moment->at) { /* so that the twin branches too */
+    if (scenario.chance.seed == 0 || scenario.chance.from > moment->at) { /* so that the control run branches too */
         scenario.chance = (struct chance_config){moment->at, future};
     }
     run_until(run, scenario.duration);
-    run_conclude(run);
-    account_finish(accountant, NULL);
+    evaluation_finish(run);
+    run_report_take(run, account);
     bool has_it = false;
     for (uint32_t i = 0; i < findings_count(&account->findings, FINDING_FAILURE); i++) {
         const struct fingerprint fingerprint = fingerprint_of_finding(account->findings.items[i].kind);
@@ -77,7 +77,7 @@ static int run_future(void *context, uint64_t task, struct text *out) {
     run_restore(run, search->snapshots[search->asked]);
     run_choose_future(run, task + 1);
     run_until(run, search->turning->until);
-    run_conclude(run);
+    evaluation_finish(run);
     struct fingerprint fingerprint = fingerprint_of(run);
     return fails_alike(&fingerprint, &search->turning->trial.fingerprint);
 }
@@ -301,7 +301,8 @@ void turning_find(const struct scenario *scenario, const struct turning_options 
     const struct scenario roomy = with_room(scenario, &turning->trial, workloads);
     uint64_t events = events_until(&roomy, &running, failed_at);
     turning->until = roomy.duration;
-    struct search search = {.options = options, .turning = turning, .run = run_prepare(&roomy, &running)};
+    struct search search = {
+        .options = options, .turning = turning, .run = evaluation_begin(&roomy, &running, &evaluation_of_rows)};
     if (options->seconds > 0) {
         plan_time(&search, began, run_s);
     }
@@ -320,13 +321,13 @@ void turning_find(const struct scenario *scenario, const struct turning_options 
 /* True if the run failed for any reason other than a missing expected violation. */
 static bool fails_by_itself(const struct run *run) {
     const struct run_expectation *broken = fingerprint_expectation(run);
-    return broken != NULL ? broken->expectation->kind != EXPECT_CHECK : run->verdict == VERDICT_VIOLATED;
+    return broken != NULL ? broken->expectation->kind != EXPECT_CHECK : result_verdict(run->result) == VERDICT_VIOLATED;
 }
 
 bool turning_has_failure(const struct run *run) {
     bool is_violated = false;
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        is_violated = is_violated || run->checks[i].result.verdict == VERDICT_VIOLATED;
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        is_violated = is_violated || run->result->checks[i].result.verdict == VERDICT_VIOLATED;
     }
     return is_violated || fails_by_itself(run);
 }

@@ -8,6 +8,7 @@
 #include "sim/base/memory.h"
 #include "sim/check/checks.h"
 #include "sim/judge/claims.h"
+#include "sim/run/checks/assumptions.h"
 #include "sim/run/checks/claimed.h"
 
 #include <string.h>
@@ -47,9 +48,9 @@ static bool has_condition(const struct scenario *scenario, const struct check *c
         return text_has_word(of_freshness, check->name) && freshness_needs_clocks(&calm, &scenario->systems[system]);
     }
     if (condition == CONDITION_OF_DEPENDENCIES) {
-        return claims_rely_on_dependencies(scenario, system);
+        return assumption_of_dependencies_is_broken(scenario, system);
     }
-    return claims_rely_on_clients(scenario, check);
+    return assumption_of_clients_is_broken(scenario, check);
 }
 
 /* It is no check, because a deposed leader can still serve an old value. But without it, reads are stale all the time.
@@ -58,7 +59,7 @@ static bool has_condition(const struct scenario *scenario, const struct check *c
 
 static bool has_careful_reads(const struct scenario *scenario, uint32_t system) {
     const struct system_config *config = &scenario->systems[system];
-    return config->model->allows_stale_reads != NULL && !lax_is_system(scenario, config);
+    return config->model->allows_stale_reads != NULL && !weak_reads_are_allowed(scenario, config);
 }
 
 /* ---- Saving ---- */
@@ -199,7 +200,7 @@ static void compare_guarantee(const cJSON *stored, const cJSON *stored_condition
                               uint32_t system, struct baseline_scope *scope) {
     const struct system_config *config = &scenario->systems[system];
     const struct check *check = check_find(stored->string);
-    if (text_is_same(stored->string, CAREFUL_READS) && lax_is_system(scenario, config)) {
+    if (text_is_same(stored->string, CAREFUL_READS) && weak_reads_are_allowed(scenario, config)) {
         add_lost(scope, (struct baseline_guarantee){.system = config->name, .check = CAREFUL_READS});
     }
     if (check == NULL || (check->evidence == CHECK_PROBES && check_claimed_by(config->model, check->name) == NULL)) {

@@ -2,14 +2,14 @@
 
 #include "sim/base/memory.h"
 #include "sim/evaluate/seed_sensitivity.h"
+#include "sim/judge/durability.h"
 #include "sim/judge/findings/missing.h"
-#include "sim/judge/loss_limits.h"
-#include "sim/judge/loss_risk.h"
 #include "sim/measure/cut_off.h"
 #include "sim/report/expectation.h"
 #include "sim/report/goals.h"
 #include "sim/report/metric_words.h"
 #include "sim/report/product_gaps.h"
+#include "sim/report/reasons.h"
 #include "sim/scenario/places/cables.h"
 #include "sim/scenario/places/region_names.h"
 #include "sim/scenario/places/regions.h"
@@ -100,17 +100,17 @@ static struct phrase value_words(const struct run_expectation *judged) {
 }
 
 static struct phrase read_loss_limit(const struct run_expectation *judged, struct case_result *result) {
-    const bool is_rto = loss_limits_is_rto(judged->expectation);
+    const bool is_rto = expectation_is_rto(judged->expectation);
     result->part = is_rto ? PART_RTO : PART_RPO;
-    if (judged->verdict == VERDICT_VIOLATED && text_is_same(judged->detail, LOSS_RISK_WORDS)) {
+    if (judged->reason.code == REASON_ACKNOWLEDGES_EARLY) {
         show(result, "at risk");
         result->strain = 0;
     } else if (judged->verdict == VERDICT_VIOLATED && !judged->has_value) {
-        const bool is_bare = strncmp(judged->detail, LOSS_NO_COPY, strlen(LOSS_NO_COPY)) == 0;
+        const bool is_bare = reason_is_loss_of_all_copies(&judged->reason);
         show(result, is_rto ? "never" : is_bare ? "all" : "some");
         result->strain = is_bare ? 2 * BEYOND_ALL : BEYOND_ALL;
     }
-    return phrase_of("%s", judged->detail);
+    return reason_words(&judged->reason);
 }
 
 static double failed_share_of(const struct run *run, const struct expectation *goal) {
@@ -129,7 +129,7 @@ static struct phrase read_metric(const struct run *run, const struct run_expecta
                                  struct case_result *result) {
     const struct expectation *goal = judged->expectation;
     const struct phrase wanted = goal_words(run->scenario, goal);
-    if (loss_limits_is_rto(goal) || loss_limits_is_rpo(goal)) {
+    if (expectation_is_rto(goal) || expectation_is_rpo(goal)) {
         return read_loss_limit(judged, result);
     }
     const struct phrase scope = scope_words(run->scenario, goal);
@@ -143,7 +143,7 @@ static struct phrase read_metric(const struct run *run, const struct run_expecta
                          scope.text);
     }
     if (!judged->has_value || judged->verdict == VERDICT_INCONCLUSIVE) {
-        return phrase_of("the run cannot tell whether %s: %s", wanted.text, judged->detail);
+        return phrase_of("the run cannot tell whether %s: %s", wanted.text, reason_words(&judged->reason).text);
     }
     if (text_is_same(goal->subject, METRIC_MONTHLY_COST)) {
         return cost_words(run, judged->value);
@@ -188,7 +188,8 @@ static struct phrase read_expectation(const struct run *run, const struct run_ex
     if (goal->kind == EXPECT_STAY) {
         const struct network_config *network = &run->scenario->network;
         const char *home = goal->keys != NULL ? region_place(network, region_index(network, goal->keys)) : NULL;
-        return phrase_of("the keys%s%s are %s", home != NULL ? " of " : "", home != NULL ? home : "", judged->detail);
+        return phrase_of("the keys%s%s are %s", home != NULL ? " of " : "", home != NULL ? home : "",
+                         reason_words(&judged->reason).text);
     }
     return judged->verdict == VERDICT_VIOLATED && goal->kind == EXPECT_CHECK && !goal->is_violated
                ? phrase_of("%s is violated", goal->subject)
@@ -216,28 +217,28 @@ static struct phrase find_cause_of_stop(const struct run *run, const struct run_
 static struct phrase read_rest(const struct run *run, const struct run_account *account, struct case_result *result) {
     result->verdict = VERDICT_VIOLATED;
     show(result, "no");
-    for (const struct run_check *it = run->checks; it < run->checks + run->check_count; it++) {
-        if (!it->was_asked && run_check_is_unexpected(run, it)) {
+    for (const struct run_check *it = run->result->checks; it < run->result->checks + run->result->check_count; it++) {
+        if (!it->was_asked && run_check_is_unexpected(it)) {
             return phrase_of("%s is violated", it->label);
         }
     }
     if (account_failure(account) != NULL) {
         return finding_words(account_failure(account));
     }
-    bool is_explained = run->verdict == VERDICT_HOLDS;
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        is_explained |= run->expectations[i].verdict == run->verdict;
+    bool is_explained = result_verdict(run->result) == VERDICT_HOLDS;
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        is_explained |= run->result->expectations[i].verdict == result_verdict(run->result);
     }
     const struct run_finding *doubt = findings_find_doubt(&account->findings);
-    result->verdict = is_explained ? VERDICT_HOLDS : run->verdict;
+    result->verdict = is_explained ? VERDICT_HOLDS : result_verdict(run->result);
     result->strain = -BEYOND_ALL;
     show(result, is_explained ? "yes" : "unknown");
-    return doubt != NULL ? finding_words(doubt) : phrase_of("the run is %s", verdict_name(run->verdict));
+    return doubt != NULL ? finding_words(doubt) : phrase_of("the run is %s", verdict_name(result_verdict(run->result)));
 }
 
 void case_results_take(const struct scenario *design, const struct scenario_case *which, const struct run *run,
                        const struct run_account *account, struct text *out) {
-    for (uint32_t i = 0; i <= run->expectation_count; i++) {
+    for (uint32_t i = 0; i <= run->result->expectation_count; i++) {
         struct case_result result = {.expectation = RESULT_OF_REST,
                                      .own_expectation = RESULT_OF_REST,
                                      .value = (double)NAN,
@@ -245,13 +246,13 @@ void case_results_take(const struct scenario *design, const struct scenario_case
                                      .seed = run->seed};
         memcpy(result.case_name, which->name, sizeof result.case_name);
         struct phrase why;
-        if (i < run->expectation_count) {
-            const struct run_expectation *judged = &run->expectations[i];
+        if (i < run->result->expectation_count) {
+            const struct run_expectation *judged = &run->result->expectations[i];
             result.own_expectation = (uint32_t)(judged->expectation - run->scenario->expectations);
             result.expectation = cases_origin_of(design, which, result.own_expectation);
             why = read_expectation(run, judged, &result);
             if (result.part == PART_RTO && result.verdict == VERDICT_VIOLATED &&
-                strstr(why.text, LOSS_NO_COPY) == NULL) {
+                !reason_is_loss_of_all_copies(&judged->reason)) {
                 const struct phrase cause = find_cause_of_stop(run, account);
                 why = cause.text[0] != '\0' ? phrase_of("%s: %s", why.text, cause.text) : why;
             }
@@ -281,9 +282,10 @@ uint64_t case_results_run(const struct scenario *design, const struct scenario_c
     scenario->is_changed = false; /* every expectation is a goal */
     struct run_account *account = memory_new(1, sizeof *account);
     const struct run_options options = {.is_one_of_many = true, .is_lean = true};
-    /* The healthy case is a loss's twin. */
-    struct run *run =
-        (which->kind == CASE_LOSS ? account_execute_alone : account_execute)(scenario, &options, NULL, account);
+    /* The healthy case is a loss's control run. */
+    const struct evaluation_plan plan = {.control = which->kind == CASE_LOSS ? CONTROL_NEVER : CONTROL_IF_AFFORDABLE};
+    struct run *run = evaluate(scenario, &options, &plan);
+    run_report_take(run, account);
     const uint64_t events = run->events;
     case_results_take(design, which, run, account, out);
     run_free(run);
@@ -332,7 +334,7 @@ void case_results_explain(const struct scenario *design, struct case_result *res
         assert(index < count);
     }
     struct scenario *scenario = cases_derive(design, &cases[index], result->seed, NULL);
-    struct run *run = run_execute(scenario, &(struct run_options){.skips_claims = true});
+    struct run *run = evaluate(scenario, &(struct run_options){.skips_claims = true}, &evaluation_of_rows);
     const struct expectation *goal = &scenario->expectations[result->own_expectation];
     const uint32_t request = find_request(run, goal, result->value);
     struct text sum = {0};

@@ -3,6 +3,7 @@
 #define SIM_STUDY_CASES_CASE_RESULTS_H
 
 #include "sim/evaluate/evaluate.h"
+#include "sim/report/run_report.h"
 #include "sim/scenario/cases.h"
 
 #define RESULT_OF_REST UINT32_MAX /* the guarantees and findings that no expectation names */

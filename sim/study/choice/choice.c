@@ -321,8 +321,9 @@ struct finding_groups choice_group_findings(const struct choice *choice) {
 void choice_run(struct scenario *scenario, uint64_t seed, const struct choice_setting *setting,
                 struct run_figures *figures) {
     scenario->seed = seed;
-    struct run *run = account_execute_compared(
-        scenario, &(struct run_options){.is_one_of_many = true, .is_compared = true}, setting, &figures->account);
+    struct run *run = evaluate(scenario, &(struct run_options){.is_one_of_many = true, .is_compared = true},
+                               &(struct evaluation_plan){.setting = setting, .measures_periods = true});
+    run_report_take(run, &figures->account);
     run_figures_measure(run, true, figures);
     run_free(run);
 }

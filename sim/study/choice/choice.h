@@ -7,6 +7,7 @@
 #include "sim/analysis/feed_facts.h"
 #include "sim/analysis/service/limits.h"
 #include "sim/report/assumed.h"
+#include "sim/report/run_report.h"
 #include "sim/scenario/designs.h"
 #include "sim/statistics/leeway.h"
 #include "sim/study/choice/figures.h"

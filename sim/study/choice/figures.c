@@ -1,6 +1,6 @@
 #include "sim/study/choice/figures.h"
 
-#include "sim/judge/covered_loss.h"
+#include "sim/judge/rules/rules.h"
 #include "sim/report/expectation.h"
 
 #include <string.h>
@@ -16,9 +16,9 @@ static void add_label(struct run *run, uint32_t system, struct run_figures *figu
 }
 
 static struct phrase find_failure(const struct run *run) {
-    for (uint32_t i = 0; i < run->expectation_count && run->verdict != VERDICT_HOLDS; i++) {
-        const struct run_expectation *judged = &run->expectations[i];
-        if (judged->verdict == run->verdict) {
+    for (uint32_t i = 0; i < run->result->expectation_count && result_verdict(run->result) != VERDICT_HOLDS; i++) {
+        const struct run_expectation *judged = &run->result->expectations[i];
+        if (judged->verdict == result_verdict(run->result)) {
             struct text words = {0};
             expectation_outcome(judged, &words);
             const struct phrase failure = phrase_of("%s", words.bytes);
@@ -37,20 +37,20 @@ static enum verdict find_covered_loss(const struct run *run, const struct run_ac
             return VERDICT_HOLDS;
         }
     }
-    for (const struct run_check *it = run->checks; it < run->checks + run->check_count; it++) {
+    for (const struct run_check *it = run->result->checks; it < run->result->checks + run->result->check_count; it++) {
         if (strcmp(it->name, "no-lost-writes") == 0 && it->result.verdict == VERDICT_VIOLATED) {
             return VERDICT_VIOLATED;
         }
     }
-    struct check_result result = {.verdict = VERDICT_HOLDS};
+    struct run_check row = {};
     if (loss != NULL) {
-        covered_loss_check(run, &result);
+        hidden_loss_check(run, NULL, &row);
     }
-    return result.verdict;
+    return row.result.verdict;
 }
 
 void run_figures_measure(struct run *run, bool with_label, struct run_figures *figures) {
-    const uint32_t system = pacelc_system(run, 0);
+    const uint32_t system = run_called_system(run, 0);
     memset(figures, 0, offsetof(struct run_figures, account));
     figures->failure = find_failure(run);
     if (with_label) {
@@ -64,7 +64,7 @@ void run_figures_measure(struct run *run, bool with_label, struct run_figures *f
 void run_figures_of_lean(struct run *run, struct run_figures *figures) {
     memset(figures, 0, offsetof(struct run_figures, account));
     figures->failure = find_failure(run);
-    if (pacelc_has_partition(run) && pacelc_system(run, 0) != UINT32_MAX) {
-        figures->evidence = pacelc_of_run(run, pacelc_system(run, 0))->evidence;
+    if (run_has_partition(run) && run_called_system(run, 0) != UINT32_MAX) {
+        figures->evidence = pacelc_of_run(run, run_called_system(run, 0))->evidence;
     }
 }

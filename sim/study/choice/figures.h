@@ -5,6 +5,7 @@
 
 #include "sim/evaluate/evaluate.h"
 #include "sim/judge/pacelc.h"
+#include "sim/report/run_report.h"
 
 struct run_figures {
     struct pacelc_evidence evidence;

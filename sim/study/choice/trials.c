@@ -1,9 +1,10 @@
 #include "sim/study/choice/trials.h"
 
-#include "sim/judge/lack.h"
-#include "sim/judge/region_limits.h"
+#include "sim/judge/rules/rules.h"
+#include "sim/judge/vacuous.h"
 #include "sim/measure/metric.h"
 #include "sim/measure/time/interval.h"
+#include "sim/report/reasons.h"
 #include "sim/scenario/places/regions.h"
 #include "sim/study/cases/case_results.h"
 #include "sim/study/choice/home_candidates.h"
@@ -67,8 +68,8 @@ static uint64_t find_outages(const struct run *run, const struct expectation *go
 static double miss_of(const struct run *run) {
     const double least = 1e-6;
     double miss = 0;
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        const struct run_expectation *judged = &run->expectations[i];
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        const struct run_expectation *judged = &run->result->expectations[i];
         const bool lacks_value = judged->verdict == VERDICT_VIOLATED && !judged->has_value; /* too many requests fail */
         if ((judged->verdict == VERDICT_INCONCLUSIVE || lacks_value) && find_outages(run, judged->expectation) != 0) {
             miss += least;
@@ -89,7 +90,7 @@ static uint64_t find_any_outages(const struct run *run) {
 static uint64_t find_survived(const struct search_problem *problem, const struct candidate *candidate) {
     struct scenario *scenario = candidate_scenario(problem, candidate, NULL);
     assert(scenario != NULL); /* its variant is valid */
-    struct run *run = run_execute(scenario, &(struct run_options){.is_one_of_many = true});
+    struct run *run = evaluate(scenario, &(struct run_options){.is_one_of_many = true}, &evaluation_of_rows);
     uint64_t outages = find_any_outages(run);
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {
         outages |= find_outages(run, &scenario->expectations[i]);
@@ -120,8 +121,8 @@ uint64_t trial_survivable_faults(const struct search_problem *problem) {
 
 /* A goal that is not violated only because the design is down while another is not; NULL: there is none. */
 static const struct expectation *find_hollow_goal(const struct search_problem *problem, const struct run *run) {
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        const struct run_expectation *judged = &run->expectations[i];
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        const struct run_expectation *judged = &run->result->expectations[i];
         if (judged->verdict != VERDICT_VIOLATED &&
             (find_outages(run, judged->expectation) & problem->survivable_faults) != 0) {
             return judged->expectation;
@@ -132,18 +133,17 @@ static const struct expectation *find_hollow_goal(const struct search_problem *p
 
 /* A goal of availability pools the regions, so the others can hide one that is not served. Returns a bit for each such
  * goal, and says why the first is missed. */
-static uint64_t find_unserved_goals(const struct search_problem *problem, const struct run *run,
-                                    const struct run_cells *cells, struct phrase *why) {
+static uint64_t find_unserved_goals(const struct search_problem *problem, const struct run *run, struct phrase *why) {
     uint64_t goals = 0;
-    for (uint32_t i = 0; i < run->expectation_count && i < 64; i++) {
-        const struct expectation *goal = run->expectations[i].expectation;
+    for (uint32_t i = 0; i < run->result->expectation_count && i < 64; i++) {
+        const struct expectation *goal = run->result->expectations[i].expectation;
         if (goal->kind != EXPECT_METRIC || !goal->has_low || !phrase_ends_with(goal->subject, "availability") ||
-            strchr(goal->subject, '/') != NULL || !run->expectations[i].has_value ||
-            !expectation_allows(goal, run->expectations[i].value)) {
+            strchr(goal->subject, '/') != NULL || !run->result->expectations[i].has_value ||
+            !expectation_allows(goal, run->result->expectations[i].value)) {
             continue;
         }
         for (uint32_t column = 0; column < problem->setting.region_count; column++) {
-            const double served = region_limits_served_time(run, cells, goal, column);
+            const double served = outages_served_share(run, goal, column);
             if (served < goal->low && goals == 0) {
                 *why = phrase_of("%s is only %s in %s, which is not served during a fault", goal->subject,
                                  phrase_share(served).text, problem->setting.regions[column].place.text);
@@ -171,14 +171,12 @@ enum trial_kind {
 
 static struct run *execute(const struct search_problem *problem, const struct scenario *scenario, enum trial_kind kind,
                            struct run_account *account) {
-    const struct run_options options = {.is_one_of_many = true};
-    if (kind == TRIAL_SHOWN) {
-        return account_execute_compared(scenario, &options, &problem->setting, account);
-    }
-    if (kind == TRIAL_CUT) {
-        return account_execute_alone(scenario, &options, &problem->setting, account);
-    }
-    return account_execute(scenario, &options, &problem->setting, account);
+    const struct evaluation_plan plan = {.setting = &problem->setting,
+                                         .control = kind == TRIAL_CUT ? CONTROL_NEVER : CONTROL_IF_AFFORDABLE,
+                                         .measures_periods = kind == TRIAL_SHOWN};
+    struct run *run = evaluate(scenario, &(struct run_options){.is_one_of_many = true}, &plan);
+    run_report_take(run, account);
+    return run;
 }
 
 /* Frees the scenario, and returns how far the run misses its expectations. */
@@ -189,25 +187,26 @@ static double run_once(const struct search_problem *problem, struct scenario *sc
     const bool with_label = kind == TRIAL_SHOWN;
     struct run *run = execute(problem, scenario, kind, &figures->account);
     const struct expectation *hollow = find_hollow_goal(problem, run);
-    const bool has_no_goals = scenario->expectation_count == 0 && lack_of_run(run) != NULL;
-    const bool misses_nothing = run->verdict == VERDICT_HOLDS || has_no_goals;
+    const bool has_no_goals = scenario->expectation_count == 0 && result_missing_evidence(run->result) != NULL;
+    const bool misses_nothing = result_verdict(run->result) == VERDICT_HOLDS || has_no_goals;
     double miss = (misses_nothing ? 0 : miss_of(run)) + (hollow != NULL);
-    for (uint32_t i = 0;
-         i < run->expectation_count && i < 64 && run->expectation_count == problem->sample->expectation_count; i++) {
-        result->missed_goals |= (uint64_t)(run->expectations[i].verdict != VERDICT_HOLDS) << i;
+    for (uint32_t i = 0; i < run->result->expectation_count && i < 64 &&
+                         run->result->expectation_count == problem->sample->expectation_count;
+         i++) {
+        result->missed_goals |= (uint64_t)(run->result->expectations[i].verdict != VERDICT_HOLDS) << i;
     }
     run_figures_measure(run, with_label, figures);
     if (figures->failure.text[0] == '\0' && account_failure(&figures->account) != NULL) {
         figures->failure = finding_words(account_failure(&figures->account));
     }
-    if (hollow != NULL && run->verdict == VERDICT_HOLDS) {
+    if (hollow != NULL && result_verdict(run->result) == VERDICT_HOLDS) {
         figures->failure = phrase_of("%s holds only because all its requests fail during a fault", hollow->subject);
     }
     if (kind != TRIAL_CUT && scenario->goals_from == NULL) { /* the goals do not cover a cut that the search adds */
         struct phrase why = {""};
-        const uint64_t unserved = find_unserved_goals(problem, run, &figures->account.cells, &why);
+        const uint64_t unserved = find_unserved_goals(problem, run, &why);
         result->missed_goals |= unserved;
-        if (unserved != 0 && run->verdict != VERDICT_VIOLATED) {
+        if (unserved != 0 && result_verdict(run->result) != VERDICT_VIOLATED) {
             figures->failure = why;
         }
         miss += unserved != 0;
@@ -218,7 +217,7 @@ static double run_once(const struct search_problem *problem, struct scenario *sc
         figures->failure = phrase_of("requests from %s fail without a fault, and a latency leaves them out", failing);
         miss = 1;
     }
-    if (with_label && run->verdict == VERDICT_HOLDS && figures->failure.text[0] != '\0') {
+    if (with_label && result_verdict(run->result) == VERDICT_HOLDS && figures->failure.text[0] != '\0') {
         findings_add(&figures->account.findings,
                      &(struct run_finding){.kind = FINDING_VIOLATED, .subject = figures->failure});
     }
@@ -249,7 +248,7 @@ static struct run *run_first_of(const struct search_problem *problem, bool has_l
     const struct candidate spread = placements_spread(problem, candidate->variant);
     *scenario = candidate_scenario(problem, &spread, NULL);
     (*scenario)->seed = seed;
-    return run_execute(*scenario, &(struct run_options){.is_one_of_many = true});
+    return evaluate(*scenario, &(struct run_options){.is_one_of_many = true}, &evaluation_of_rows);
 }
 
 /* Why a goal is inconclusive, and what would help. */
@@ -257,9 +256,9 @@ static struct phrase explain_inconclusive(const struct run *run, const struct ru
     const char *name = judged->expectation->window;
     const struct window *window = name != NULL ? measures_find_window(run->measures, name) : NULL;
     if (name == NULL || (window != NULL && window->count > 0)) {
-        return phrase_of("%s; expected a goal that the workload puts to the test", judged->detail);
+        return phrase_of("%s; expected a goal that the workload puts to the test", reason_words(&judged->reason).text);
     }
-    if (text_has_word("partition healing", name) && !pacelc_has_partition(run)) {
+    if (text_has_word("partition healing", name) && !run_has_partition(run)) {
         return phrase_of("its window is \"%s\", but the scenario has no partition; expected one in \"faults\"", name);
     }
     return phrase_of("its window \"%s\" is empty; expected a window that covers a part of the run", name);
@@ -271,14 +270,15 @@ enum trial_evidence trial_find_evidence(const struct search_problem *problem, ui
     runs[0] = run_first_of(problem, true, seed, &scenarios[0]);
     runs[1] = run_first_of(problem, false, seed, &scenarios[1]);
     const size_t before = error->length;
-    const bool has_load = lack_has_measured_load(runs[0]) || lack_has_measured_load(runs[1]);
+    const bool has_load = vacuous_has_measured_load(runs[0]) || vacuous_has_measured_load(runs[1]);
     if (!has_load) {
-        text_add(error, "%s: %s\n", problem->path, lack_of_measured_load);
+        text_add(error, "%s: %s\n", problem->path, missing_load_advice);
     }
-    for (uint32_t i = 0; has_load && i < runs[0]->expectation_count && i < runs[1]->expectation_count; i++) {
-        const struct run_expectation *judged = &runs[0]->expectations[i];
+    for (uint32_t i = 0; has_load && i < runs[0]->result->expectation_count && i < runs[1]->result->expectation_count;
+         i++) {
+        const struct run_expectation *judged = &runs[0]->result->expectations[i];
         if (!judged->has_value && judged->verdict == VERDICT_INCONCLUSIVE &&
-            runs[1]->expectations[i].verdict == VERDICT_INCONCLUSIVE) {
+            runs[1]->result->expectations[i].verdict == VERDICT_INCONCLUSIVE) {
             text_add(error, "%s:%u:%u: expect.%u: \"%s\" cannot be judged, so no design can meet it: %s\n",
                      problem->path, judged->expectation->line, judged->expectation->column, i,
                      judged->expectation->subject, explain_inconclusive(runs[0], judged).text);

@@ -1,6 +1,8 @@
 #include "sim/study/diff/diff.h"
 
 #include "sim/base/memory.h"
+#include "sim/evaluate/evaluate.h"
+#include "sim/judge/result.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -138,7 +140,7 @@ void diff_runs(const struct scenario *a, const struct scenario *b, struct diff *
     memset(diff, 0, sizeof *diff);
     for (int i = 0; i < 2; i++) {
         struct run_options options = {.linear_steps = 0};
-        diff->runs[i] = sides[i].run = run_prepare(sides[i].scenario, &options);
+        diff->runs[i] = sides[i].run = evaluation_begin(sides[i].scenario, &options, &evaluation_of_rows);
         world_watch(sides[i].run->world, watch, &sides[i]);
     }
     find_first(sides, diff);
@@ -160,8 +162,8 @@ void diff_runs(const struct scenario *a, const struct scenario *b, struct diff *
         while (world_now(sides[i].run->world) < sides[i].scenario->duration) {
             run_advance(sides[i].run, sides[i].scenario->duration, UINT64_MAX);
         }
-        run_conclude(sides[i].run);
-        diff->verdicts[i] = sides[i].run->verdict;
+        evaluation_finish(sides[i].run);
+        diff->verdicts[i] = result_verdict(sides[i].run->result);
         free(sides[i].window);
     }
     moved_metrics_find(diff->runs[0], diff->runs[1], NULL, &diff->moved);

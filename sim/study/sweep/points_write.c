@@ -5,6 +5,7 @@
 
 #include "sim/judge/findings/finding.h"
 #include "sim/judge/pacelc.h"
+#include "sim/report/summary/pacelc_json.h"
 #include "sim/report/summary/summary.h"
 #include "sim/study/sweep/requested_seeds.h"
 

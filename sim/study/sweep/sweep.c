@@ -5,7 +5,8 @@
 #include "sim/host/cores.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
-#include "sim/judge/unchanged.h"
+#include "sim/judge/rules/rules.h"
+#include "sim/report/run_report.h"
 
 #include <assert.h>
 #include <math.h>
@@ -60,16 +61,21 @@ struct unchanged {
     struct run *run;
 };
 
-static const struct run *run_unchanged(const struct scenario *changed, struct unchanged *unchanged) {
+static enum rerun_end find_unchanged(void *context, const struct run *changed, const struct run **found) {
+    struct unchanged *unchanged = context;
+    if (unchanged == NULL) { /* the sweep ignores effects */
+        return RERUN_NO_BUDGET;
+    }
     if (!unchanged->is_read) {
         unchanged->is_read = true;
-        unchanged->scenario = scenario_unchanged(changed, NULL);
+        unchanged->scenario = scenario_unchanged(changed->scenario, NULL);
         if (unchanged->scenario != NULL) {
-            unchanged->run =
-                run_execute(unchanged->scenario, &(struct run_options){.is_lean = true, .skips_claims = true});
+            unchanged->run = evaluate(unchanged->scenario, &(struct run_options){.is_lean = true, .skips_claims = true},
+                                      &evaluation_of_rows);
         }
     }
-    return unchanged->run;
+    *found = unchanged->run;
+    return unchanged->run != NULL ? RERUN_RAN : RERUN_IMPOSSIBLE;
 }
 
 static void forget_unchanged(struct unchanged *unchanged) {
@@ -84,27 +90,22 @@ static void write_run(const struct sweep_options *sweep, struct scenario *scenar
                                   .is_lean = sweep->extra == NULL && sweep->attachment == NULL,
                                   .metrics = sweep->kept != NULL ? sweep->kept : sweep->metrics};
     scenario->seed = seed; /* the seed affects nothing else in the scenario */
-    struct run_account *account = NULL;
-    struct run *run;
+    struct evaluation_plan plan = {.skips_findings = !sweep->has_findings && !rules_need_analysis(scenario),
+                                   .confirms_effects = true,
+                                   .find_unchanged = find_unchanged,
+                                   .context = sweep->ignores_effects ? NULL : unchanged};
     if (sweep->attachment != NULL) {
-        run = sweep->attachment->execute(sweep->attachment->context, scenario, &options);
-    } else if (sweep->has_findings || account_judges_limits(scenario)) {
-        account = memory_new(1, sizeof *account);
-        run = account_execute(scenario, &options, NULL, account);
-    } else {
-        run = run_execute(scenario, &options);
+        sweep->attachment->adjust(sweep->attachment->context, &options, &plan);
     }
-    if (sweep->ignores_effects) {
-        unchanged_doubt_effects(run);
-    } else if (run_has_gone_effect(run)) {
-        run_confirm_gone_effects(run, run_unchanged(scenario, unchanged));
-    }
+    struct run *run = evaluate(scenario, &options, &plan);
+    struct run_account *account = NULL;
     if (sweep->attachment != NULL) {
         sweep->attachment->write(sweep->attachment->context, run, out);
     }
     point_write(run, point, sweep->kept, sweep->extra, out);
-    if (account != NULL && sweep->has_findings) {
-        account_renew_verdict(run, account);
+    if (sweep->attachment == NULL && sweep->has_findings) {
+        account = memory_new(1, sizeof *account);
+        run_report_take(run, account);
         point_write_findings(&account->findings, out);
         if (sweep->has_cells) {
             point_write_cells(&account->cells, out);

@@ -8,6 +8,7 @@
 #ifndef SIM_STUDY_SWEEP_SWEEP_H
 #define SIM_STUDY_SWEEP_SWEEP_H
 
+#include "sim/evaluate/evaluate.h"
 #include "sim/study/sweep/store.h"
 
 /* The greatest seed that SQLite can store, because its integers are signed. */
@@ -22,9 +23,8 @@ struct sweep_progress {
 /* Data of a fixed size that the caller wants of each run, besides its record. Such runs keep all their operations. */
 struct sweep_attachment {
     size_t bytes;
-    /* In a worker, in place of run_execute. */
-    struct run *(*execute)(void *context, const struct scenario *scenario, const struct run_options *options);
-    void (*write)(void *context, struct run *run, struct text *out); /* in a worker */
+    void (*adjust)(void *context, struct run_options *options, struct evaluation_plan *plan); /* in a worker */
+    void (*write)(void *context, struct run *run, struct text *out);                          /* in a worker */
     void (*take)(void *context, uint64_t point, uint64_t seed, const char *bytes);
     void *context;
 };

@@ -1,6 +1,7 @@
 /* The linearizability checker on random histories: some are linearizable by construction, and brute force judges the
  * others. */
 #include "sim/check/linear/linear.h"
+#include "sim/judge/result.h"
 #include "tests/check/histories.h"
 #include "tests/support/amount.h"
 

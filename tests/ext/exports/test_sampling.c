@@ -1,4 +1,5 @@
 /* Which traces are kept, what that costs, and how they look with the clocks of several hosts. */
+#include "sim/evaluate/evaluate.h"
 #include "sim/ext/exports/trace/clocks.h"
 #include "sim/ext/exports/trace/sampling_cost.h"
 #include "sim/trace/choose.h"
@@ -22,7 +23,7 @@ static struct run *run;
 
 static void set_up(void) {
     scenario = scenario_of(DESK, 1);
-    run = run_execute(scenario, &(struct run_options){0});
+    run = evaluate(scenario, &(struct run_options){0}, &evaluation_of_rows);
 }
 
 static void tear_down(void) {

@@ -1,4 +1,5 @@
 /* Parallel calls beside the critical path, with fixed times: each message takes 1 ms. */
+#include "sim/evaluate/evaluate.h"
 #include "sim/trace/spans.h"
 #include "tests/runs/toy.h"
 
@@ -29,7 +30,7 @@ static void add_calls(void *context, const struct critical_path *path) {
 
 static void assert_calls(const char *text, uint32_t index, bool with_side_calls, const char *expected) {
     struct scenario *scenario = scenario_of(text, 1);
-    struct run *run = run_execute(scenario, &(struct run_options){0});
+    struct run *run = evaluate(scenario, &(struct run_options){0}, &evaluation_of_rows);
     struct listing listing = {.run = run};
     critical_paths_each(run, &index, 1, with_side_calls, add_calls, &listing);
     ck_assert_str_eq(listing.text.bytes, expected);

@@ -1,4 +1,5 @@
 /* What operators would have seen in incidents with known times. */
+#include "sim/evaluate/evaluate.h"
 #include "sim/ext/exports/detection/telemetry.h"
 #include "tests/runs/toy.h"
 
@@ -14,11 +15,11 @@
 
 static struct telemetry_report look(const char *text) {
     struct scenario *scenario = scenario_of(text, 1);
-    struct run *run = run_prepare(scenario, &(struct run_options){0});
+    struct run *run = evaluation_begin(scenario, &(struct run_options){0}, &evaluation_of_rows);
     struct run_log log;
     log_begin(&log, run);
     struct scrapes scrapes = scrapes_run(run, 15 * SIM_SECOND);
-    run_conclude(run);
+    evaluation_finish(run);
     struct telemetry_report report = telemetry_report_of(run, &scrapes, &log, 100 * SIM_MILLISECOND);
     report.fault = report.fault != NULL ? "it" : NULL; /* the text belongs to the run, which is freed */
     scrapes_free(&scrapes);

@@ -5,6 +5,7 @@
  * values and keys, so that the text stays JSON and reaches the reader of steps; the others damage bytes. The
  * environment variable FUZZ_ROUNDS sets the number of rounds. */
 #include "models/registry.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/format/json.h"
 #include "sim/run/run.h"
 #include "tests/fuzz/mutate.h"
@@ -104,9 +105,9 @@ static bool try_text(const char *text, size_t size) {
         abort();
     }
     if (scenario != NULL && scenario->endpoint_count < 1000) {
-        struct run *run = run_prepare(scenario, &(struct run_options){.keep_probes = true});
+        struct run *run = evaluation_begin(scenario, &(struct run_options){.keep_probes = true}, &evaluation_of_rows);
         run_advance(run, scenario->duration, MOST_EVENTS);
-        run_conclude(run);
+        evaluation_finish(run);
         for (uint32_t i = 0; i < measures_metric_count(run->measures); i++) {
             double value;
             measures_value(run->measures, measures_metric_name(run->measures, i), measures_window(run->measures, 0),

@@ -1,5 +1,6 @@
 /* The load balancer in front of stations, in whole runs of small scenarios. */
 #include "models/registry.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/run/run.h"
 
 #include <stdio.h>
@@ -22,7 +23,7 @@ static struct run *run_with(const char *systems, const char *faults, struct scen
     *scenario = scenario_parse(text.bytes, text.length, "test.json", &reading, &errors);
     ck_assert_msg(*scenario != NULL, "%s", errors.bytes);
     struct run_options options = {0};
-    struct run *run = run_execute(*scenario, &options);
+    struct run *run = evaluate(*scenario, &options, &evaluation_of_rows);
     text_free(&text);
     text_free(&errors);
     return run;

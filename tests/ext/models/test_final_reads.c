@@ -5,6 +5,7 @@
 #include "sim/ext/models/check/counters.h"
 
 #include "sim/base/draw.h"
+#include "sim/judge/result.h"
 #include "tests/check/ended.h"
 #include "tests/check/wanted.h"
 

@@ -1,6 +1,7 @@
 /* Nodes of another system as consumers of a log. Two readers form a group; workloads send 100 messages a second to
  * each of two topics, for five seconds. */
 #include "models/log/log.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/run/run.h"
 #include "tests/support/check_main.h"
 
@@ -88,7 +89,7 @@ static struct reading run_readers(bool has_sessions, const char *faults) {
     struct scenario *scenario =
         scenario_parse(text.bytes, text.length, "test.json", &(struct scenario_options){.models = &list}, &errors);
     ck_assert_msg(scenario != NULL, "%s", errors.bytes);
-    struct run *run = run_execute(scenario, &(struct run_options){0});
+    struct run *run = evaluate(scenario, &(struct run_options){0}, &evaluation_of_rows);
     const struct window *all = measures_find_window(run->measures, "all");
     measures_value(run->measures, "reader.handled.count", all, &outcome.handled);
     measures_value(run->measures, "log.expelled.count", all, &outcome.expelled);

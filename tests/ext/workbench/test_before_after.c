@@ -1,5 +1,6 @@
 /* The picture of a change's effects: it shows the seconds in which the change mattered, and nothing if it did not. */
 #include "models/registry.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/run/run.h"
 #include "tests/support/amount.h"
 #include "tests/support/check_main.h"
@@ -31,7 +32,7 @@ static struct shown run_with(const char *set) {
     struct shown shown = {.scenario = scenario_parse(text, strlen(text), "t.json", &reading, &errors)};
     ck_assert_msg(shown.scenario != NULL, "%s", errors.bytes);
     text_free(&errors);
-    shown.run = run_execute(shown.scenario, &running);
+    shown.run = evaluate(shown.scenario, &running, &evaluation_of_rows);
     shown.facts = facts_of_run(shown.run);
     return shown;
 }

@@ -231,7 +231,7 @@ START_TEST(a_question_about_time_gets_a_guess_in_time) {
     struct scenario *scenario =
         read_with(raft, questions[_i][0],
                   "answer=Of the writes, {=write.availability from 8s to 9s} succeed; {=election.time.max}.");
-    struct run *run = run_execute(scenario, &(struct run_options){0});
+    struct run *run = evaluate(scenario, &(struct run_options){0}, &evaluation_of_rows);
     struct asked_number asked;
     ck_assert(question_asks_for(run, "", &asked));
     ck_assert_str_eq(asked.label.text, questions[_i][1]);
@@ -303,7 +303,7 @@ START_TEST(a_picture_comes_while_the_run_goes_on) {
                                                 (const struct loaded_run **)&it.loaded);
     ck_assert_str_eq(words_at(&it, "clock"), "4.9 s");
     ck_assert_double_eq_tol(item_at(&it, "arrows.api>kafka.rate")->valuedouble, 100, 2);
-    struct run *plain = run_execute(loaded->scenario, &(struct run_options){0});
+    struct run *plain = evaluate(loaded->scenario, &(struct run_options){0}, &evaluation_of_rows);
     ck_assert_uint_eq(loaded->run->trace_hash, plain->trace_hash);
     run_free(plain);
     writer_of(&it);

@@ -1,6 +1,8 @@
 /* The page's searches: the limit of a server is known, and a weak spot must break in a plain run of its text. */
 #include "models/registry.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/format/json.h"
+#include "sim/judge/result.h"
 #include "sim/run/run.h"
 #include "tests/support/amount.h"
 #include "tests/support/check_main.h"
@@ -146,8 +148,8 @@ START_TEST(a_weak_spot_is_the_user_s_text_with_one_more_fault) {
     struct scenario *scenario = read_text(answer);
     ck_assert_uint_eq(scenario->fault_count, 2);
     ck_assert_double_eq(scenario->workloads[0].rate, 10);
-    struct run *run = run_execute(scenario, &(struct run_options){0});
-    ck_assert_int_eq(run->verdict, VERDICT_VIOLATED);
+    struct run *run = evaluate(scenario, &(struct run_options){0}, &evaluation_of_rows);
+    ck_assert_int_eq(result_verdict(run->result), VERDICT_VIOLATED);
     run_free(run);
     scenario_free(scenario);
     cJSON_Delete(answer);

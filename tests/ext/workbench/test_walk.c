@@ -3,6 +3,7 @@
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 
+#include "sim/evaluate/evaluate.h"
 #include "tests/ext/workbench/drawing.h"
 #include "tests/support/amount.h"
 #include "tests/support/check_main.h"
@@ -125,7 +126,7 @@ static void expect_success(const struct drawing *drawing) {
     }
     scenario_free(scenario);
     scenario = drawing_read(drawing, sets, count);
-    struct run *run = run_execute(scenario, &(struct run_options){0});
+    struct run *run = evaluate(scenario, &(struct run_options){0}, &evaluation_of_rows);
     const struct history *history = load_history(run->load);
     uint32_t failed = 0;
     for (uint32_t i = 0; i < history->count; i++) {

@@ -6,6 +6,7 @@
  *        drawn_runs MODEL N contents     their scenarios, operations and faults, for results/slips/pairs */
 #include "models/registry.h"
 #include "sim/base/hash.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/report/story/story.h"
 #include "sim/report/summary/summary.h"
 #include "sim/search/hunt/swarm.h"
@@ -20,10 +21,10 @@ static void add_run(const struct scenario *scenario, struct text *out) {
     const struct summary_host host = {.version = "", .build = "", .is_deterministic = -1};
     const struct run_options options = {
         .keep_probes = true, .linear_steps = TRIAL_CHECKER_STEPS, .is_one_of_many = true};
-    struct run *run = run_execute(scenario, &options);
+    struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
     struct story story;
     story_tell(run, &story);
-    text_add(out, "==== run %" PRIu64 ": %s\n", scenario->seed, verdict_name(run->verdict));
+    text_add(out, "==== run %" PRIu64 ": %s\n", scenario->seed, verdict_name(result_verdict(run->result)));
     summary_json(run, "", &host, out);
     summary_series(run, out);
     for (uint32_t i = 0; i < story.count; i++) {
@@ -121,7 +122,8 @@ static void print_runs(const struct model *model, uint64_t seeds, void (*print)(
     for (uint64_t seed = 1; seed <= seeds; seed++) {
         struct scenario *scenario =
             draw(&(struct swarm_options){.models = &models, .model = model, .starts = swarm_shipped}, seed);
-        struct run *run = run_execute(scenario, &(struct run_options){.linear_steps = TRIAL_CHECKER_STEPS});
+        struct run *run =
+            evaluate(scenario, &(struct run_options){.linear_steps = TRIAL_CHECKER_STEPS}, &evaluation_of_rows);
         print(run, seed);
         run_free(run);
         scenario_free(scenario);

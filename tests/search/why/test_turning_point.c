@@ -1,4 +1,5 @@
 /* Failures with a known turning point, and how it is reported. */
+#include "sim/evaluate/evaluate.h"
 #include "sim/search/why/turning_point.h"
 #include "tests/search/trial/brittle.h"
 
@@ -272,7 +273,7 @@ START_TEST(a_run_keeps_its_order_of_ties) {
     struct scenario *scenario = find_failing(lot, 12, turning);
     ck_assert_str_ne(turning->consequences[0], "");
     for (uint64_t salt = 0; salt < 8; salt += 7) {
-        struct run *run = run_execute(scenario, &(struct run_options){.tie_salt = salt});
+        struct run *run = evaluate(scenario, &(struct run_options){.tie_salt = salt}, &evaluation_of_rows);
         turning_of_run(run, &(struct turning_options){.futures = 12, .jobs = 1}, turning);
         ck_assert_msg(strncmp(turning->event, "1.000000000 s  fault lot begins", 31) == 0, "%s", turning->event);
         ck_assert_int_eq(turning->consequences[0][0] == '\0', salt != 0);
@@ -288,7 +289,7 @@ START_TEST(an_expected_violation_is_the_failure_if_there_is_no_other) {
     struct scenario *scenario = brittle_scenario(
         "{'title':'t','defaults': 'textbook', 'duration':'1s','systems':{'g':{'model':'brittle','nodes':2,'params':"
         "{'on':'start'}}},'expect':[{'check':'election-safety','is':'violated'}]}");
-    struct run *run = run_execute(scenario, &(struct run_options){0});
+    struct run *run = evaluate(scenario, &(struct run_options){0}, &evaluation_of_rows);
     struct turning_point *turning = calloc(1, sizeof *turning);
     ck_assert(turning_has_failure(run));
     turning_of_run(run, &(struct turning_options){.futures = 4, .jobs = 1}, turning);

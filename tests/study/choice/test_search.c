@@ -89,11 +89,12 @@ static struct measured measure(const struct search_problem *all, const struct ca
     struct measured measured = {.score = {.nodes = scenario->node_count, .served = 1}};
     struct run_account account;
     scenario->seed = SEARCH_SEED;
-    struct run *run = account_execute(scenario, &(struct run_options){0}, &all->setting, &account);
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        const struct expectation *goal = run->expectations[i].expectation;
+    struct run *run = evaluate(scenario, &(struct run_options){0}, &(struct evaluation_plan){.setting = &all->setting});
+    run_report_take(run, &account);
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        const struct expectation *goal = run->result->expectations[i].expectation;
         const bool is_luck = goal->kind == EXPECT_CHECK && !claimed_holds(scenario, goal->subject);
-        measured.missed |= (uint64_t)(run->expectations[i].verdict != VERDICT_HOLDS || is_luck) << i;
+        measured.missed |= (uint64_t)(run->result->expectations[i].verdict != VERDICT_HOLDS || is_luck) << i;
     }
     const struct period_cells *normal = &account.cells.periods[NORMAL_PERIOD];
     for (uint32_t region = 0; region < 3; region++) {

@@ -334,7 +334,7 @@ START_TEST(a_record_reads_back_to_the_bit) {
     ck_assert_msg(scenario != NULL, "%s", error.bytes);
     scenario->seed = 5;
     struct run_options plain = {0};
-    struct run *run = run_execute(scenario, &plain);
+    struct run *run = evaluate(scenario, &plain, &evaluation_of_rows);
     struct record record;
     sweep_record(scenario, 4, 5, &record);
     ck_assert_uint_eq(record.point, 4);

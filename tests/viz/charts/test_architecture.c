@@ -1,6 +1,7 @@
 /* The diagram of calls between systems: what it counts in a real run, and where it draws the parts. */
 #include "models/registry.h"
 #include "sim/base/extensions.h"
+#include "sim/evaluate/evaluate.h"
 #include "tests/viz/made_facts.h"
 #include "viz/charts/architecture/architecture_layout.h"
 
@@ -37,7 +38,7 @@ static struct scenario *read_chain(const char *faults) {
 
 START_TEST(requests_that_are_stuck_do_not_count_as_successes) {
     struct scenario *scenario = read_chain("faults=[{\"at\": \"2.5s\", \"for\": \"2s\", \"pause\": \"front\"}]");
-    struct run *run = run_execute(scenario, &(struct run_options){0});
+    struct run *run = evaluate(scenario, &(struct run_options){0}, &evaluation_of_rows);
     struct architecture *architecture = architecture_of_run(run, 2750 * SIM_MILLISECOND);
     const double served_s = 2.5 - fact_seconds(architecture->from);
     ck_assert_double_eq(architecture->calls[0].failed, 0);
@@ -51,7 +52,7 @@ END_TEST
 START_TEST(calls_are_counted_between_clients_and_systems) {
     struct scenario *scenario = read_chain("faults=[]");
     struct run_options options = {0};
-    struct run *run = run_execute(scenario, &options);
+    struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
     static const sim_time moments[] = {-1, 3 * SIM_SECOND};
     for (int i = 0; i < 2; i++) {
         struct architecture *architecture = architecture_of_run(run, moments[i]);
@@ -84,7 +85,7 @@ END_TEST
 START_TEST(trouble_begins_at_the_last_system_whose_callers_wait) {
     struct scenario *scenario = read_chain("faults=[{\"at\": \"2s\", \"for\": \"10s\", \"crash\": \"back\"}]");
     struct run_options options = {0};
-    struct run *run = run_execute(scenario, &options);
+    struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
     struct architecture *architecture = architecture_of_run(run, 3 * SIM_SECOND);
     ck_assert(!architecture->parts[2].looks[0].is_up && !architecture->parts[2].looks[1].is_up);
     ck_assert(architecture->parts[1].looks[0].is_up);
@@ -104,7 +105,7 @@ END_TEST
 START_TEST(a_saturated_caller_is_the_cause_and_not_whom_it_asks) {
     struct scenario *scenario = read_chain("systems.front.service={\"request\": \"20ms\"}");
     struct run_options options = {0};
-    struct run *run = run_execute(scenario, &options);
+    struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
     struct architecture *architecture = architecture_of_run(run, 4 * SIM_SECOND);
     ck_assert_str_eq(architecture->parts[1].notes[0].text, "100% busy");
     ck_assert(architecture_waits(&architecture->calls[1]) && architecture->parts[2].served > 10);
@@ -119,7 +120,7 @@ END_TEST
 START_TEST(the_load_of_a_system_behind_another_is_shown) {
     struct scenario *scenario = read_chain("faults=[]");
     struct run_options options = {0};
-    struct run *run = run_execute(scenario, &options);
+    struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
     struct facts *facts = facts_of_run(run);
     struct canvas *canvas = canvas_new(CANVAS_PNG, 1000, 400, THEME_LIGHT, "test");
     load_draw(canvas, (struct rect){20, 20, 960, 360}, facts);

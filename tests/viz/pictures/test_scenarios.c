@@ -137,8 +137,8 @@ static void check_page(const char *path, struct run *run, const struct run_accou
         text_add(&problems, "%zu bytes\n", page.length);
     }
     bool has_violation = false;
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        has_violation = has_violation || run->checks[i].result.verdict == VERDICT_VIOLATED;
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        has_violation = has_violation || run->result->checks[i].result.verdict == VERDICT_VIOLATED;
     }
     if (has_violation != (strstr(page.bytes, "id=\"first-error\"") != NULL)) {
         text_add(&problems, "the first error has %s place on the page\n", has_violation ? "no" : "a");
@@ -162,12 +162,11 @@ static void check_scenario(const char *path) {
     } else if (!scenario_has_programs(scenario)) { /* only the command can start programs */
         struct run_options run_options = {0};
         static struct run_account account;
-        struct accountant *accountant;
-        struct run *run = account_prepare(scenario, &run_options, NULL, &account, &accountant);
+        struct run *run = evaluation_begin(scenario, &run_options, NULL);
         struct stage_log *log = stage_log_new(run);
         run_until(run, scenario->duration);
-        run_conclude(run);
-        account_finish(accountant, NULL);
+        evaluation_finish(run);
+        run_report_take(run, &account);
         check_pictures(path, scenario, run, log);
         check_page(path, run, &account);
         run_free(run);

@@ -2,6 +2,7 @@
  * values, and through the history of the clients. */
 #include "models/registry.h"
 #include "sim/base/extensions.h"
+#include "sim/evaluate/evaluate.h"
 #include "viz/run/replay/playback.h"
 
 #include <check.h>
@@ -334,16 +335,16 @@ static struct scenario *read_case(int number) {
 
 START_TEST(marks_agree_with_the_state_and_change_nothing) {
     struct scenario *scenario = read_case(_i);
-    struct run *run = run_prepare(scenario, &(struct run_options){0});
+    struct run *run = evaluation_begin(scenario, &(struct run_options){0}, &evaluation_of_rows);
     struct stage_log *log = stage_log_new(run);
     run_advance(run, scenario->duration, UINT64_MAX);
-    run_conclude(run);
+    evaluation_finish(run);
     struct facts *facts = facts_of_run(run);
     ck_assert_uint_eq(stage_main_system(run), 0);
     struct stage_script *script = stage_script_new(run, facts, log, 0, &(struct stage_wish){0});
     struct playback *playback = playback_new(scenario, 0);
     unsigned seen = 0;
-    other = run_prepare(scenario, &(struct run_options){0});
+    other = evaluation_begin(scenario, &(struct run_options){0}, &evaluation_of_rows);
     probe_count = 0;
     badge_name = cases[_i].badge;
     cluster_observe(other->cluster, (struct cluster_observer){.probe = keep_probe});

@@ -82,7 +82,7 @@ static uint64_t trace_of(const char *path, const char *design) {
     struct scenario *scenario =
         scenario_read(path, &(struct scenario_options){.models = &user->models, .design = design}, &error);
     ck_assert_msg(scenario != NULL, "%s", error.bytes);
-    struct run *run = run_execute(scenario, &(struct run_options){0});
+    struct run *run = evaluate(scenario, &(struct run_options){0}, &evaluation_of_rows);
     const uint64_t trace = run->trace_hash;
     run_free(run);
     scenario_free(scenario);

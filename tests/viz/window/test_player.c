@@ -587,7 +587,7 @@ static uint64_t hash_of_kept(const char *path) {
     struct text errors = {0};
     struct scenario *scenario = scenario_read(path, &options, &errors);
     ck_assert_msg(scenario != NULL, "%s", errors.bytes);
-    struct run *run = run_execute(scenario, &running);
+    struct run *run = evaluate(scenario, &running, &evaluation_of_rows);
     uint64_t hash = run->trace_hash;
     run_free(run);
     scenario_free(scenario);
@@ -866,15 +866,16 @@ START_TEST(an_injected_fault_keeps_the_goals) {
     click_label("Report");
     ck_assert(shows_start("VIOLATED") && shows("At least 90% of the reads succeed: missed"));
     const struct run *run = player_loaded_run(player)->run;
-    ck_assert_uint_eq(run->expectation_count, 3);
-    ck_assert(!run->expectations[0].is_gone && !run->expectations[1].is_gone && run->expectations[2].is_gone);
+    ck_assert_uint_eq(run->result->expectation_count, 3);
+    ck_assert(!run->result->expectations[0].is_gone && !run->result->expectations[1].is_gone &&
+              run->result->expectations[2].is_gone);
 }
 END_TEST
 
 static void assert_only_first_effect_is_gone(void) {
     const struct run *run = player_loaded_run(player)->run;
-    ck_assert(run->expectations[0].is_gone && !run->expectations[1].is_gone);
-    ck_assert(run->expectations[1].verdict == VERDICT_VIOLATED && shows_start("VIOLATED"));
+    ck_assert(run->result->expectations[0].is_gone && !run->result->expectations[1].is_gone);
+    ck_assert(run->result->expectations[1].verdict == VERDICT_VIOLATED && shows_start("VIOLATED"));
 }
 
 /* As written, a request takes 20 ms. So the scenario has the first effect, and never had the second. */

@@ -114,7 +114,7 @@ static void expect_repeatable(struct user *user) {
                                                  .design = designs_chosen_name(loaded->scenario)};
         struct scenario *scenario = scenario_parse(text.bytes, text.length, "race.json", &reading, &(struct text){0});
         ck_assert_ptr_nonnull(scenario);
-        struct run *run = run_execute(scenario, &(struct run_options){0});
+        struct run *run = evaluate(scenario, &(struct run_options){0}, &evaluation_of_rows);
         const struct history *history = load_history(run->load);
         ck_assert_uint_eq(run->trace_hash, loaded->run->trace_hash);
         for (uint32_t k = 0; k < loaded->recording->request_count; k++) {

@@ -119,7 +119,7 @@ static bool happens_if_cured(const struct scenario *original, const struct count
     model.disk_done = cured_disk_done;
     system.model = &model;
     scenario.systems = &system;
-    struct run *run = run_execute(&scenario, &(struct run_options){.keep_probes = true});
+    struct run *run = evaluate(&scenario, &(struct run_options){.keep_probes = true}, &evaluation_of_rows);
     struct counterexample *again = counterexample_of(run);
     const bool happens = again != NULL && again->at == it->at && again->culprit == it->culprit;
     *cure.bug = cure.planted;
@@ -157,7 +157,8 @@ static bool happens_without_bug(const struct scenario *scenario, const struct co
     }
     ck_assert_ptr_nonnull(bug);
     const int32_t planted = *bug;
-    struct run *run = run_prepare(scenario, &(struct run_options){.catches_assertions = true});
+    struct run *run =
+        evaluation_begin(scenario, &(struct run_options){.catches_assertions = true}, &evaluation_of_rows);
     for (uint32_t i = 0; i < cures.count; i++) {
         run_advance(run, cures.times[i].from, UINT64_MAX);
         *bug = 0;
@@ -165,9 +166,10 @@ static bool happens_without_bug(const struct scenario *scenario, const struct co
         *bug = planted;
     }
     run_until(run, scenario->duration);
-    run_conclude(run);
+    evaluation_finish(run);
     bool happens = false;
-    for (const struct run_check *check = run->checks; check < run->checks + run->check_count; check++) {
+    for (const struct run_check *check = run->result->checks; check < run->result->checks + run->result->check_count;
+         check++) {
         happens =
             happens || (check->result.verdict == VERDICT_VIOLATED && strcmp(check->name, it->check->name) == 0 &&
                         check->result.at == it->result.at && strcmp(check->result.detail, it->result.detail) == 0);
@@ -226,7 +228,8 @@ static struct cures cures_of_early_bug(const struct early_bug *bug, const struct
     ck_assert_msg(line < story->lines + story->count, "%s lacks the moment: %s", bug->name, bug->moment);
     if (bug->lead == AT_ARRIVAL) {
         struct arrivals arrivals = bug->arrivals;
-        struct run *run = run_prepare(loaded->scenario, &(struct run_options){.catches_assertions = true});
+        struct run *run =
+            evaluation_begin(loaded->scenario, &(struct run_options){.catches_assertions = true}, &evaluation_of_rows);
         cluster_observe(run->cluster, (struct cluster_observer){.context = &arrivals, .delivered = note_arrival});
         arrivals.run = run;
         run_advance(run, named, UINT64_MAX);
@@ -272,7 +275,8 @@ static void check_planted_bug(const char *name, struct player *player) {
     const struct run *run = player->loaded->run;
     const struct counterexample *it = player->loaded->counterexample;
     sim_time first = SIM_NEVER;
-    for (const struct run_check *check = run->checks; check < run->checks + run->check_count; check++) {
+    for (const struct run_check *check = run->result->checks; check < run->result->checks + run->result->check_count;
+         check++) {
         if (check->result.verdict == VERDICT_VIOLATED && check->result.at < first) {
             first = check->result.at;
         }

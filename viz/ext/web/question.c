@@ -6,6 +6,7 @@
 #include "sim/ext/programs/report/notes.h"
 #include "sim/report/answer.h"
 #include "sim/report/metric_words.h"
+#include "sim/report/reasons.h"
 #include "sim/run/words/names.h"
 #include "sim/scenario/explain/controls.h"
 #include "sim/search/why/turning_point.h"
@@ -44,14 +45,15 @@ static void add_subject(struct json_writer *json, const struct run *run, const c
 /* Writes each check with its result: the counterexample, or how much was checked. */
 static void add_checks(struct json_writer *json, const struct run *run) {
     json_begin_array(json, "checks");
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        const struct run_check *check = &run->checks[i];
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        const struct run_check *check = &run->result->checks[i];
         char counted[VALUE_BYTES], words[VALUE_BYTES + 80];
         units_print_count(counted, sizeof counted, (double)check->result.looked_at);
         snprintf(words, sizeof words, "%s %s checked", counted, check_find(check->name)->counts);
         json_begin_object(json, NULL);
         add_words(json, "label", check->label);
-        add_words(json, "words", check->result.detail[0] != '\0' ? names_detail(run, check).text : words);
+        add_words(json, "words",
+                  check_detail(run, check).text[0] != '\0' ? check_detail_with_names(run, check).text : words);
         json_put_string(json, "verdict", verdict_name(check->result.verdict));
         json_end(json);
     }
@@ -116,7 +118,7 @@ const char *draw_difference(const char *path, const char *text, char *sets, cons
     if (scenario == NULL) {
         return reply.bytes;
     }
-    struct run *before = run_execute(scenario, &(struct run_options){.keep_probes = true});
+    struct run *before = evaluate(scenario, &(struct run_options){.keep_probes = true}, &evaluation_of_rows);
     struct facts *facts = facts_of_run(before);
     const struct facts *const runs[] = {facts, window_loaded_run()->facts};
     double height = before_after_height(runs);

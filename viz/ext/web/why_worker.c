@@ -4,6 +4,7 @@
 
 #include "models/registry.h"
 #include "sim/base/memory.h"
+#include "sim/evaluate/evaluate.h"
 #include "viz/ext/web/page.h"
 
 #include <inttypes.h>
@@ -90,7 +91,7 @@ PAGE_CALLS(find_why) void find_why(const char *text, size_t length, const char *
     struct why_worker_news *news = memory_new(1, sizeof *news);
     struct turning_options options = {.progress = on_branch, .progress_context = news};
     struct run_options running = {.tie_salt = 0};
-    struct run *run = run_execute(scenario, &running);
+    struct run *run = evaluate(scenario, &running, &evaluation_of_rows);
     turning_of_run(run, &options, &news->turning);
     news->is_over = true;
     page_tell_why(news, sizeof *news);

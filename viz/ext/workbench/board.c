@@ -35,7 +35,8 @@ static void put_sentence(const struct board *board, struct json_writer *json) {
 static void put_findings(const struct board *board, struct json_writer *json) {
     const struct findings *findings = board->facts->findings;
     assert(findings != NULL);
-    json_put_string(json, "verdict", findings_verdict(board->run->verdict, findings_count_warnings(findings)).text);
+    json_put_string(json, "verdict",
+                    findings_verdict(result_verdict(board->run->result), findings_count_warnings(findings)).text);
     findings_put(findings, json);
 }
 

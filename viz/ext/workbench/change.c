@@ -129,12 +129,12 @@ struct run_outcome *run_outcome_of(const struct run *run, const struct run_cells
     struct run_outcome *outcome = memory_new(1, sizeof *outcome);
     outcome->trace_hash = run->trace_hash;
     outcome->course = *course;
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        add_check(outcome, run, &run->checks[i]);
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        add_check(outcome, run, &run->result->checks[i]);
     }
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        if (run->expectations[i].expectation->kind == EXPECT_METRIC) {
-            add_metric(outcome, run, run->expectations[i].expectation->subject, &run->expectations[i]);
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        if (run->result->expectations[i].expectation->kind == EXPECT_METRIC) {
+            add_metric(outcome, run, run->result->expectations[i].expectation->subject, &run->result->expectations[i]);
         }
     }
     add_stops(outcome, run, cells);

@@ -77,12 +77,10 @@ char *finding_play(const struct search_order *order, struct finding_change chang
     if (scenario != NULL) {
         struct readings readings;
         struct run_account *account = memory_new(1, sizeof *account);
-        struct accountant *accountant;
-        struct run *run =
-            account_prepare(scenario, &(struct run_options){.keep_probes = true}, NULL, account, &accountant);
+        struct run *run = evaluation_begin(scenario, &(struct run_options){.keep_probes = true}, NULL);
         readings_take(&readings, run);
-        run_conclude(run);
-        account_finish(accountant, NULL);
+        evaluation_finish(run);
+        run_report_take(run, account);
         const struct course course = table_course(run);
         *sentence = sentence_with_notes(run, account, &readings, &course);
         if (sentence->check == NULL && !sentence->is_of_fault && cJSON_GetArraySize(change.faults) == 1) {

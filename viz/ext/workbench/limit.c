@@ -2,6 +2,7 @@
 #include "viz/ext/workbench/finding.h"
 
 #include "sim/analysis/load/load_dial.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/ext/capacity/study/capacity.h"
 #include "sim/ext/services/design/nesting.h"
 #include "sim/format/json.h"
@@ -46,7 +47,7 @@ static bool bounds_metric(const struct scenario *scenario) {
 static struct scenario *with_usual_goals(const struct search_order *order, const struct scenario *scenario) {
     cJSON *tree = derive_tree(scenario), *goals = cJSON_GetObjectItemCaseSensitive(tree, "expect");
     goals = goals != NULL ? goals : cJSON_AddArrayToObject(tree, "expect");
-    struct run *run = run_execute(scenario, &(struct run_options){.skips_claims = true});
+    struct run *run = evaluate(scenario, &(struct run_options){.skips_claims = true}, &evaluation_of_rows);
     uint32_t added = 0;
     for (uint32_t i = 0; i < measures_metric_count(run->measures); i++) {
         const char *name = measures_metric_name(run->measures, i);

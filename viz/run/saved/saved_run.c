@@ -350,10 +350,11 @@ struct phrase saved_run_difference(const struct saved_run *saved, const struct r
     const enum verdict verdict = saved_verdict(saved->summary.tree);
     const struct phrase was = findings_verdict(verdict, 0);
     if (replay->trace_hash == saved->trace_hash) {
-        return replay->verdict == verdict ? (struct phrase){""}
-                                          : phrase_of("The saved verdict is %s. This replay has the same events, but "
-                                                      "they are now judged differently.",
-                                                      was.text);
+        return result_verdict(replay->result) == verdict
+                   ? (struct phrase){""}
+                   : phrase_of("The saved verdict is %s. This replay has the same events, but "
+                               "they are now judged differently.",
+                               was.text);
     }
     return phrase_of("This is not the saved run, whose verdict is %s. The replay follows today's rules, and has other "
                      "events, because %s has changed.",

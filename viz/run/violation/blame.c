@@ -1,6 +1,7 @@
 #include "viz/run/violation/blame.h"
 
 #include "sim/base/memory.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/machine/inspect/idle_watcher.h"
 #include "viz/run/stage/stage_item.h"
 
@@ -16,7 +17,7 @@ struct run_options blame_options(const struct run *run) {
 
 static struct run *repeat(const struct run *run, const struct scenario *scenario) {
     const struct run_options options = blame_options(run);
-    return run_prepare(scenario, &options);
+    return evaluation_begin(scenario, &options, &evaluation_of_rows);
 }
 
 static struct step_sentence sentence_at(sim_time at, struct phrase words) {
@@ -286,8 +287,9 @@ static bool has_same_operations(struct run *again, const struct symptom *symptom
 
 static bool has_same_result(struct run *again, const struct run_check *check) {
     run_until(again, again->scenario->duration);
-    run_conclude(again);
-    for (const struct run_check *it = again->checks; it < again->checks + again->check_count; it++) {
+    evaluation_finish(again);
+    for (const struct run_check *it = again->result->checks; it < again->result->checks + again->result->check_count;
+         it++) {
         if (it->result.verdict == VERDICT_VIOLATED && it->result.at == check->result.at &&
             strcmp(it->result.detail, check->result.detail) == 0) {
             return true;

@@ -3,6 +3,7 @@
 #define VIZ_RUN_BLAME_H
 
 #include "sim/check/invariant/illegal_step.h"
+#include "sim/judge/result.h"
 #include "sim/run/run.h"
 #include "sim/run/words/phrase.h"
 

@@ -10,6 +10,7 @@
 #include "sim/machine/inspect/deeds.h"
 #include "sim/report/check_words.h"
 #include "sim/report/goals.h"
+#include "sim/report/reasons.h"
 #include "sim/run/words/names.h"
 #include "viz/run/stage/key_story.h"
 #include "viz/run/violation/blame.h"
@@ -43,7 +44,7 @@ static bool can_repeat(void) {
 }
 
 static struct phrase first_line(const struct run *run, const struct run_check *check) {
-    const struct named_detail detail = names_detail(run, check);
+    const struct check_detail detail = check_detail_with_names(run, check);
     const struct phrase line = phrase_of("%.*s", detail.first_line, detail.text);
     const bool is_whole = line.text[0] == '\0' || phrase_ends_with(line.text, ".");
     return phrase_capital(phrase_of("%s%s", line.text, is_whole ? "" : ".").text, run->scenario);
@@ -486,7 +487,7 @@ bool counterexample_is_told_by(const struct counterexample *it, const struct sto
 /* The first check other than one of steps that breaks after the wrong step; NULL: none does. */
 static const struct run_check *find_later_harm(const struct run *run, sim_time step) {
     const struct run_check *first = NULL;
-    for (const struct run_check *it = run->checks; it < run->checks + run->check_count; it++) {
+    for (const struct run_check *it = run->result->checks; it < run->result->checks + run->result->check_count; it++) {
         if (it->result.verdict == VERDICT_VIOLATED && !check_is_of_steps(check_find(it->name)) &&
             time_of(run, it) >= step && (first == NULL || time_of(run, it) < time_of(run, first))) {
             first = it;

@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/check/linear/witness.h"
+#include "sim/report/reasons.h"
 #include "sim/report/story/steps_words.h"
 #include "sim/run/transcript/step_words.h"
 #include "sim/run/words/names.h"
@@ -312,7 +313,7 @@ struct step_rows *step_rows_of(const struct run *run) {
         return NULL;
     }
     const struct lane_nodes lanes = lanes_of_causes(causes);
-    const struct named_detail detail = names_detail(run, causes->check);
+    const struct check_detail detail = check_detail_with_names(run, causes->check);
     struct step_rows *rows = memory_new(1, sizeof *rows);
     rows->check = causes->check;
     rows->headline = phrase_of("%s: %s is violated: %.*s", causes_heading(run, causes).text, causes->check->label,

@@ -51,8 +51,8 @@ bool witness_of_run(const struct run *run, struct witness *witness) {
         }
         witness_free(witness);
     }
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        if (run->checks[i].about != NULL && witness_of_check(run, &run->checks[i], witness)) {
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        if (run->result->checks[i].about != NULL && witness_of_check(run, &run->result->checks[i], witness)) {
             return true;
         }
         witness_free(witness);

@@ -3,6 +3,7 @@
 #define VIZ_RUN_WITNESS_RUN_H
 
 #include "sim/check/linear/witness.h"
+#include "sim/judge/result.h"
 #include "sim/run/run.h"
 
 /*

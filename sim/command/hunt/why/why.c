@@ -143,7 +143,7 @@ static bool show_run(const struct scenario *scenario, const struct turning_point
         .skips_claims = true, .keep_probes = true, .stop_at_violation = true, .catches_assertions = true};
     sim_time decided_at = turning_decided_at(turning);
     struct report_style style = {.colour = wants_colour(stdout), .decided_at = decided_at > 0 ? decided_at : 0};
-    struct run *run = run_execute(scenario, &options);
+    struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
     struct facts *facts = facts_of_run(run);
     if (!arguments->json) {
         report_story(run, &style, stdout);

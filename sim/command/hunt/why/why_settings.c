@@ -7,7 +7,7 @@
 #include "sim/command/report/report_guesses.h"
 #include "sim/evaluate/evaluate.h"
 #include "sim/host/stop.h"
-#include "sim/judge/lack.h"
+#include "sim/report/reasons.h"
 #include "sim/report/summary/summary.h"
 
 #include <inttypes.h>
@@ -306,7 +306,9 @@ static void tell_no_failure(const struct scenario *scenario) {
     struct run_account *account = memory_new(1, sizeof *account);
     const struct run_finding *worst = NULL;
     if (!scenario_has_programs(scenario)) { /* they take too long for another run */
-        run_free(account_execute(scenario, &(struct run_options){.is_lean = true}, NULL, account));
+        struct run *run = evaluate(scenario, &(struct run_options){.is_lean = true}, NULL);
+        run_report_take(run, account);
+        run_free(run);
         worst = findings_find_worst(&account->findings);
     }
     if (worst == NULL || scenario->workload_count == 0) {
@@ -331,10 +333,10 @@ static bool lacks_evidence(const struct scenario *scenario) {
     if (scenario_has_programs(scenario)) { /* they take too long for another run */
         return false;
     }
-    struct run *run = run_execute(scenario, &(struct run_options){.is_lean = true});
-    const char *reason = lack_reason(run);
+    struct run *run = evaluate(scenario, &(struct run_options){.is_lean = true}, &evaluation_of_rows);
+    const struct reason *reason = result_missing_evidence(run->result);
     if (reason != NULL) {
-        fprintf(stderr, "spacelike why: no verdict, because %s\n", reason);
+        fprintf(stderr, "spacelike why: no verdict, because %s\n", reason_words(reason).text);
     }
     run_free(run);
     return reason != NULL;

@@ -2,6 +2,7 @@
  * adds: the start of a process, the models' claims, and the report. */
 #include "sim/ext/bench/command/bench.h"
 
+#include "sim/evaluate/evaluate.h"
 #include "sim/search/gameday/atlas.h"
 
 #include <assert.h>
@@ -25,7 +26,7 @@ static void bench_design(struct bench *bench, const char *set) {
         struct text text = {0};
         atlas_add_scenario(design, i, &text);
         struct scenario *alone = bench_scenario(text.bytes, built_in_models(), NULL);
-        run_free(run_execute(alone, &(struct run_options){.skips_claims = true}));
+        run_free(evaluate(alone, &(struct run_options){.skips_claims = true}, &evaluation_of_rows));
         scenario_free(alone);
         text_free(&text);
     }

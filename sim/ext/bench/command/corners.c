@@ -7,6 +7,7 @@
 #include "sim/base/memory.h"
 #include "sim/evaluate/evaluate.h"
 #include "sim/host/workers.h"
+#include "sim/report/run_report.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -46,8 +47,8 @@ static int run_case(void *context, uint64_t task, struct text *out) {
     graph_of(&scenario->graph);
     end_process_after(MOST_SECONDS);
     const double start = bench_seconds();
-    struct run *run =
-        account_execute(scenario, &(struct run_options){.keep_probes = true, .is_lean = true}, NULL, account);
+    struct run *run = evaluate(scenario, &(struct run_options){.keep_probes = true, .is_lean = true}, NULL);
+    run_report_take(run, account);
     const struct load_ended ended = load_ended(run->load);
     const double events = (double)world_events(run->world), requests = (double)(ended.ok + ended.fail + ended.unknown);
     const struct corner_cost cost = {(bench_seconds() - start) * 1e9 / fmax(events, 1), events / fmax(requests, 1)};

@@ -1,4 +1,5 @@
 /* Whole designs: the cost of a request, with its metrics and checks, as `spacelike run` computes them. */
+#include "sim/evaluate/evaluate.h"
 #include "sim/ext/bench/command/bench.h"
 
 enum { REPETITIONS = 3, MOST_SETS = 4 };
@@ -45,7 +46,8 @@ static struct scenario *read_case(const struct design_case *design, bool is_quic
 static struct bench_sample run_design(const struct scenario *scenario) {
     double start = bench_seconds();
     struct run *run =
-        run_execute(scenario, &(struct run_options){.skips_claims = true, .keep_probes = true, .is_lean = true});
+        evaluate(scenario, &(struct run_options){.skips_claims = true, .keep_probes = true, .is_lean = true},
+                 &evaluation_of_rows);
     struct load_ended ended = load_ended(run->load);
     struct bench_sample sample = {.seconds = bench_seconds() - start,
                                   .events = (double)run->events,

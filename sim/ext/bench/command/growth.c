@@ -8,6 +8,7 @@
 #include "sim/evaluate/evaluate.h"
 #include "sim/ext/exports/trace/trace_json.h"
 #include "sim/host/workers.h"
+#include "sim/report/run_report.h"
 #include "sim/report/story/story.h"
 #include "sim/report/summary/summary.h"
 
@@ -54,7 +55,8 @@ static void write_all_traces(const struct run *run) {
 /* With the claims, the findings and the summary in JSON. */
 static struct run *execute_fully(const struct scenario *scenario) {
     struct run_account *account = memory_new(1, sizeof *account);
-    struct run *run = account_execute(scenario, &(struct run_options){.keep_probes = true}, NULL, account);
+    struct run *run = evaluate(scenario, &(struct run_options){.keep_probes = true}, NULL);
+    run_report_take(run, account);
     struct text summary = {0};
     summary_json(run, "", &(struct summary_host){.version = "", .build = "", .is_deterministic = -1}, &summary);
     text_free(&summary);
@@ -69,9 +71,10 @@ static int run_trial(void *context, uint64_t task, struct text *out) {
     (void)task;
     double start = bench_seconds(), bytes_before = peak_bytes();
     struct scenario *scenario = growth_scenario(trial->growth, trial->size);
-    struct run *run = trial->growth->kind >= GROWTH_BACKLOG
-                          ? execute_fully(scenario)
-                          : run_execute(scenario, &(struct run_options){.skips_claims = true, .keep_probes = true});
+    struct run *run =
+        trial->growth->kind >= GROWTH_BACKLOG
+            ? execute_fully(scenario)
+            : evaluate(scenario, &(struct run_options){.skips_claims = true, .keep_probes = true}, &evaluation_of_rows);
     story_tell(run, &story);
     if (trial->growth->kind == GROWTH_TRACES) {
         write_all_traces(run);

@@ -12,10 +12,10 @@
 #include "sim/format/json.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
-#include "sim/judge/cut_off_doubt.h"
-#include "sim/judge/lack.h"
-#include "sim/judge/region_limits.h"
+#include "sim/judge/rules/rules.h"
+#include "sim/judge/vacuous.h"
 #include "sim/report/expectation.h"
+#include "sim/report/reasons.h"
 #include "sim/scenario/derive.h"
 
 #include <assert.h>
@@ -42,7 +42,7 @@ struct search {
     uint32_t runs;
     double most_failed; /* share of the operations that may fail */
     double most_lost;   /* the same for the work that follows their replies; 0: not measured yet */
-    bool has_load;      /* in some whole run, as lack_has_measured_load says */
+    bool has_load;      /* in some whole run, as vacuous_has_measured_load says */
     bool has_failed;    /* a scenario was not valid, or the search was stopped */
 };
 
@@ -80,18 +80,14 @@ static bool is_met(const struct run *run, const struct run_expectation *judged) 
     if (!judged->has_value || !expectation_allows(judged->expectation, judged->value)) {
         return false;
     }
-    struct window own;
-    struct interval interval;
-    struct run_expectation again = *judged;
-    again.verdict = VERDICT_HOLDS;
-    cut_off_doubt_metric(run, run_expectation_window(run, judged->expectation, &own, &interval), &again);
-    return again.verdict == VERDICT_HOLDS;
+    const struct run_expectation met = {judged->expectation, .has_value = true, .value = judged->value};
+    return unfinished_bound_limit(run, met).verdict == VERDICT_HOLDS;
 }
 
 /* Adds the first requirement that the run fails to `failure`. A metric without a value fails: nothing succeeded. */
 static bool meets_requirements(const struct run *run, struct text *failure) {
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        struct run_expectation judged = run->expectations[i];
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        struct run_expectation judged = run->result->expectations[i];
         if (judged.expectation->kind == EXPECT_METRIC && is_requirement(judged.expectation) && !is_met(run, &judged)) {
             judged.verdict = VERDICT_VIOLATED; /* the run may excuse it, because its load was changed */
             judged.is_gone = false;
@@ -99,9 +95,9 @@ static bool meets_requirements(const struct run *run, struct text *failure) {
             return false;
         }
     }
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        if (run_check_is_unexpected(run, &run->checks[i])) {
-            text_add(failure, "%s is violated", run->checks[i].label);
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        if (run_check_is_unexpected(&run->result->checks[i])) {
+            text_add(failure, "%s is violated", run->result->checks[i].label);
             return false;
         }
     }
@@ -174,19 +170,19 @@ static void add_failure(const struct run_finding *failure, struct trial *trial) 
     text_add(&trial->failure, "%s: %s", finding_kinds[failure->kind].name, finding_words(failure).text);
 }
 
-/* The findings take time, so only a load that holds otherwise gets them. This frees the accountant. */
-static void judge_findings(struct accountant *accountant, const struct run_account *account, const struct run *run,
-                           struct trial *trial) {
+/* The findings take time, so only a load that holds otherwise gets them. */
+static void take_findings(struct run *run, struct run_account *account, struct trial *trial) {
     if (run->was_stopped || trial->failure.length > 0) {
-        account_abandon(accountant);
         return;
     }
-    account_finish(accountant, NULL);
+    evaluation_finish(run);
+    run_report_take(run, account);
     trial->findings = findings_copy(&account->findings);
     const struct run_finding *failure = account_failure(account);
-    for (const struct run_expectation *it = run->expectations; it < run->expectations + run->expectation_count; it++) {
+    for (const struct run_expectation *it = run->result->expectations;
+         it < run->result->expectations + run->result->expectation_count; it++) {
         const bool is_bound = it->expectation->kind == EXPECT_METRIC && is_requirement(it->expectation);
-        if (is_bound && it->verdict == VERDICT_INCONCLUSIVE && region_limits_is_about_time(it->expectation) &&
+        if (is_bound && it->verdict == VERDICT_INCONCLUSIVE && outages_limits_time(it->expectation) &&
             trial->failure.length == 0 && failure == NULL) {
             expectation_outcome(it, &trial->failure);
         }
@@ -214,9 +210,7 @@ static struct trial run_trial(struct search *search, uint64_t seed, double load)
     struct backlogs *backlogs = NULL;
     const struct run_options running = trial_options(&backlogs);
     struct run_account *account = memory_new(1, sizeof *account);
-    struct accountant *accountant = NULL;
-    struct run *run = account_prepare(scenario, &running, NULL, account, &accountant);
-    account_make_trial(accountant);
+    struct run *run = evaluation_begin(scenario, &running, &(struct evaluation_plan){.control = CONTROL_IF_NEEDED});
     backlogs = backlogs_new(run);
     trial.fullness = fullness_measure(run);
     if (run->was_stopped) {
@@ -224,14 +218,14 @@ static struct trial run_trial(struct search *search, uint64_t seed, double load)
         stop_search(search);
     } else {
         trial.operations = measures_follow(run->measures);
-        run_conclude(run);
+        evaluation_judge_rows(run);
         search->runs++;
-        search->has_load = search->has_load || lack_has_measured_load(run);
+        search->has_load = search->has_load || vacuous_has_measured_load(run);
         trial.successes = load_ended(run->load).ok;
         trial.later = later_work_of(run);
         judge_trial(search, run, backlogs, &trial);
     }
-    judge_findings(accountant, account, run, &trial);
+    take_findings(run, account, &trial);
     free(account);
     backlogs_free(backlogs);
     run_free(run);
@@ -283,8 +277,8 @@ static void judge_as_written(const struct search *search, uint64_t seed, double 
     }
     struct backlogs *none = NULL;
     const struct run_options running = trial_options(&none);
-    struct run_finding failure;
-    struct run *run = account_judge(scenario, &running, &failure);
+    struct run *run = evaluate(scenario, &running, NULL);
+    const struct run_finding failure = run_report_failure(run);
     if (failure.kind != FINDING_KINDS && !run->was_stopped) {
         add_failure(&failure, trial);
     }
@@ -349,7 +343,7 @@ static bool needs_start(const struct scenario *scenario) {
 static sim_time ready_at(struct run *run, sim_time until) {
     run_until(run, until);
     run->was_stopped = true;
-    run_conclude(run);
+    run_finish_measures(run);
     sim_time *first = memory_new(run->scenario->system_count, sizeof *first), ready = 0;
     for (uint32_t i = 0; i < measures_leadership_count(run->measures); i++) {
         const struct leadership *leadership = measures_leadership(run->measures, i);
@@ -882,7 +876,7 @@ bool capacity_find(const struct scenario *scenario, const struct capacity_option
     }
     capacity->runs = search.runs;
     if (!search.has_failed && !search.has_load) {
-        text_add(errors, "%s: %s\n", scenario->path, lack_of_measured_load);
+        text_add(errors, "%s: %s\n", scenario->path, missing_load_advice);
         capacity->lacks_load = true;
         capacity->seed_count = 0;
         return false;
@@ -950,7 +944,8 @@ bool capacity_account(const struct scenario *scenario, const struct model_list *
     }
     struct backlogs *none = NULL;
     const struct run_options running = trial_options(&none);
-    struct run *run = account_execute(turned, &running, NULL, account);
+    struct run *run = evaluate(turned, &running, NULL);
+    run_report_take(run, account);
     if (run->was_stopped) {
         stop_search(&search);
     }

@@ -13,6 +13,7 @@
 
 #include "sim/analysis/utilisation.h"
 #include "sim/format/json_write.h"
+#include "sim/report/run_report.h"
 
 enum { CAPACITY_MOST_SEEDS = 1000 };
 

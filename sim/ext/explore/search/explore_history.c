@@ -5,6 +5,7 @@
 #include "sim/check/linear/linear.h"
 #include "sim/ext/explore/search/explore_internal.h"
 #include "sim/judge/claims.h"
+#include "sim/run/checks/assumptions.h"
 #include "sim/run/checks/claimed.h"
 
 static bool is_expected(const struct scenario *scenario) {
@@ -32,7 +33,7 @@ static bool is_claimed(const struct scenario *scenario, const struct explore_bou
     }
     const uint32_t system = claimed_maker(&explored, scenario->workloads[0].target, EXPLORE_HISTORY_CHECK);
     return claimed_by(&explored, system, EXPLORE_HISTORY_CHECK) &&
-           claims_find_broken_condition(&explored, check_find(EXPLORE_HISTORY_CHECK), system) == NULL;
+           assumption_broken_by(&explored, check_find(EXPLORE_HISTORY_CHECK), system) == ASSUMES_NOTHING;
 }
 
 /* Shared data, lifetimes and versions need a history that is only made at the end of a run. */

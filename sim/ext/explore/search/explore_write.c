@@ -6,8 +6,10 @@
  * Such a scenario does not fail when it is tried, and is not written. */
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/ext/explore/search/explore_internal.h"
 #include "sim/format/json.h"
+#include "sim/judge/result.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/guess.h"
 
@@ -346,10 +348,11 @@ static bool is_true(const struct text *text, const struct model_list *models, co
     struct scenario *scenario = scenario_parse(text->bytes, text->length, "explored.json", &reading, &errors);
     bool is_broken = false;
     if (scenario != NULL) {
-        struct run *run = run_execute(scenario, &(struct run_options){.skips_claims = true, .stop_at_violation = true});
-        for (uint32_t i = 0; i < run->check_count; i++) {
-            is_broken = is_broken ||
-                        (run->checks[i].result.verdict == VERDICT_VIOLATED && strcmp(run->checks[i].name, check) == 0);
+        struct run *run = evaluate(scenario, &(struct run_options){.skips_claims = true, .stop_at_violation = true},
+                                   &evaluation_of_rows);
+        for (uint32_t i = 0; i < run->result->check_count; i++) {
+            is_broken = is_broken || (run->result->checks[i].result.verdict == VERDICT_VIOLATED &&
+                                      strcmp(run->result->checks[i].name, check) == 0);
         }
         run_free(run);
     }

@@ -312,12 +312,12 @@ static void add_heading(const struct run *run, struct text *out) {
     if (unknown.length > 0) {
         text_add(out, "# Node store/2 is the pod store-1 in the namespace default, as a StatefulSet names its pods.\n");
     }
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        if (run->expectations[i].verdict == VERDICT_VIOLATED &&
-            run->expectations[i].expectation->kind == EXPECT_METRIC) {
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        if (run->result->expectations[i].verdict == VERDICT_VIOLATED &&
+            run->result->expectations[i].expectation->kind == EXPECT_METRIC) {
             text_add(out, "# Apply it under the same load. In the simulation, this fails: ");
             struct text outcome = {0};
-            expectation_outcome(&run->expectations[i], &outcome);
+            expectation_outcome(&run->result->expectations[i], &outcome);
             text_add_visible(out, outcome.bytes);
             text_add(out, "\n");
             text_free(&outcome);

@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/ext/exports/monitoring/epoch.h"
+#include "sim/judge/result.h"
 
 #include <stdlib.h>
 #include <time.h>
@@ -115,8 +116,8 @@ void log_conclude(struct run_log *log) {
     static const char *const levels[] = {
         [VERDICT_HOLDS] = "info", [VERDICT_VIOLATED] = "error", [VERDICT_INCONCLUSIVE] = "warning"};
     const struct run *run = log->run;
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        const struct run_check *check = &run->checks[i];
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        const struct run_check *check = &run->result->checks[i];
         enum verdict verdict = check->result.verdict;
         begin_line(log, run->ended, "checker", levels[verdict], "judged");
         json_put_string(&log->json, "check", check->label);

@@ -4,6 +4,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/caller/node_calls.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/ext/learn/traces/learn.h"
 #include "sim/ext/services/design/journal.h"
 #include "sim/run/run.h"
@@ -158,7 +159,7 @@ static void count_calls(struct comparing *comparing, const struct run *run, doub
 /* The run goes on a little longer, so that slow requests can end. */
 static void run_once(struct comparing *comparing, const struct scenario *scenario) {
     const struct draft *draft = comparing->draft;
-    struct run *run = run_prepare(scenario, &(struct run_options){.skips_claims = true});
+    struct run *run = evaluation_begin(scenario, &(struct run_options){.skips_claims = true}, &evaluation_of_rows);
     run_until(run, draft->warmup);
     count_calls(comparing, run, -1);
     run_until(run, draft->warmup + draft->measured);
@@ -167,7 +168,7 @@ static void run_once(struct comparing *comparing, const struct scenario *scenari
     count_clients(comparing, run);
     count_handlers(comparing, run);
     comparing->seconds[SCENARIO] += (double)draft->measured / 1e9;
-    run_conclude(run);
+    evaluation_finish(run);
     run_free(run);
 }
 

@@ -6,14 +6,15 @@
 #include "sim/ext/programs/process/tracer/call_log.h"
 #include "sim/ext/programs/report/mentions.h"
 #include "sim/format/output.h"
+#include "sim/judge/result.h"
 #include "sim/machine/application.h"
 #include "sim/run/program_log.h"
 
 /* NULL: none. */
 static const struct check_result *first_violation(const struct run *run) {
     const struct check_result *first = NULL;
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        const struct check_result *result = &run->checks[i].result;
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        const struct check_result *result = &run->result->checks[i].result;
         first = result->verdict == VERDICT_VIOLATED && (first == NULL || result->at < first->at) ? result : first;
     }
     return first;
@@ -144,7 +145,7 @@ void program_logs_explain(const struct run *run, FILE *out) {
     if (violation != NULL) {
         print_mentions(outside_log(run->cluster), violation, out);
     }
-    if (violation != NULL || run->verdict != VERDICT_HOLDS) {
+    if (violation != NULL || result_verdict(run->result) != VERDICT_HOLDS) {
         print_half_open(run, out);
         print_refusals(outside_refusals(run->cluster), out);
     }

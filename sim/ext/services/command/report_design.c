@@ -6,6 +6,7 @@
 #include "sim/ext/services/design/design.h"
 #include "sim/ext/services/report/design_sheets.h"
 #include "sim/ext/services/report/lock_words.h"
+#include "sim/report/reasons.h"
 
 #include <stdlib.h>
 
@@ -56,16 +57,16 @@ static void report_endpoints(const struct run *run, FILE *to) {
 }
 
 static void report_requests(const struct run *run, const struct report_style *style, bool with_details, FILE *to) {
-    for (uint32_t c = 0; c < run->check_count; c++) {
-        struct request_story story = request_story_of(run, &run->checks[c]);
+    for (uint32_t c = 0; c < run->result->check_count; c++) {
+        struct request_story story = request_story_of(run, &run->result->checks[c]);
         if (story.count > 0) {
-            char *heading = memory_format("Why %s is violated", run->checks[c].label);
+            char *heading = memory_format("Why %s is violated", run->result->checks[c].label);
             report_heading(style, to, heading);
             free(heading);
         }
         if (story.count > 0 && with_details) {
             fprintf(to, "  ");
-            report_wrapped(to, run->checks[c].result.detail, 2, 4);
+            report_wrapped(to, check_detail(run, &run->result->checks[c]).text, 2, 4);
         }
         for (uint32_t i = 0; i < story.count; i++) {
             fprintf(to, "  ");

@@ -8,14 +8,14 @@
 
 #include <string.h>
 
-struct inquiry {
+struct analysis {
     const struct run *run;
     const struct journal *journal;
     const struct request_work *work;
     uint32_t table;
 };
 
-static const char *keeper_of(const struct inquiry *it, uint32_t table) {
+static const char *keeper_of(const struct analysis *it, uint32_t table) {
     return it->run->scenario->systems[it->journal->design->tables[table].system].name;
 }
 
@@ -33,7 +33,7 @@ static const struct fault_occurrence *crash_between(const struct run *run, node_
 /* ---- An effect that happened twice ---- */
 
 /* A fault of the node, or of a system that it needed, while it worked on the task; NULL: none. */
-static const struct fault_occurrence *fault_during(const struct inquiry *it, const struct task_record *task,
+static const struct fault_occurrence *fault_during(const struct analysis *it, const struct task_record *task,
                                                    sim_time until) {
     const struct service_design *design = it->journal->design;
     const struct handler *handler = &design->handlers[task->handler];
@@ -49,8 +49,8 @@ static const struct fault_occurrence *fault_during(const struct inquiry *it, con
     return NULL;
 }
 
-static void tell_redelivery(const struct inquiry *it, const struct task_record *first, const struct task_record *second,
-                            struct cause *cause) {
+static void tell_redelivery(const struct analysis *it, const struct task_record *first,
+                            const struct task_record *second, struct cause *cause) {
     const struct phrase node = node_words(it->run, first->node);
     const char *queue = keeper_of(it, it->journal->design->handlers[first->handler].table);
     const struct fault_occurrence *crash = crash_between(it->run, first->node, first->arrived, second->arrived);
@@ -78,7 +78,7 @@ static void tell_redelivery(const struct inquiry *it, const struct task_record *
     }
 }
 
-static void tell_repetition(const struct inquiry *it, const struct request_effects *effects, struct cause *cause) {
+static void tell_repetition(const struct analysis *it, const struct request_effects *effects, struct cause *cause) {
     const struct change_record *first = &it->journal->changes[effects->changes[0] - 1];
     const struct task_record *task = &it->journal->tasks[first->task];
     const struct phrase node = node_words(it->run, task->node);
@@ -104,7 +104,7 @@ static void tell_repetition(const struct inquiry *it, const struct request_effec
 
 /* ---- An effect that is missing ---- */
 
-static bool tell_crash(const struct inquiry *it, struct cause *cause) {
+static bool tell_crash(const struct analysis *it, struct cause *cause) {
     for (uint32_t i = it->work->task_count; i-- > 0;) {
         const struct task_record *task = &it->journal->tasks[it->work->tasks[i]];
         if (task->result == RESULT_CRASHED) {
@@ -120,7 +120,7 @@ static bool tell_crash(const struct inquiry *it, struct cause *cause) {
     return false;
 }
 
-static bool tell_failure(const struct inquiry *it, struct cause *cause) {
+static bool tell_failure(const struct analysis *it, struct cause *cause) {
     for (uint32_t i = it->work->step_count; i-- > 0;) {
         const struct step_record *record = &it->journal->steps[it->work->steps[i]];
         if (record->result == RESULT_FAILED && it->journal->design->steps[record->step].use != DESIGN_NONE) {
@@ -137,7 +137,7 @@ static bool tell_failure(const struct inquiry *it, struct cause *cause) {
     return false;
 }
 
-static void tell_loss(const struct inquiry *it, const struct request_effects *effects, struct cause *cause) {
+static void tell_loss(const struct analysis *it, const struct request_effects *effects, struct cause *cause) {
     const struct change_record *undelivered = request_undelivered(it->work);
     if (effects != NULL && effects->changes[0] != 0 && effects->most < 1) {
         cause->words = phrase_of("%s had made the change, and then lost it.", keeper_of(it, it->table));
@@ -166,7 +166,7 @@ static const struct fault_occurrence *fault_of_story(const struct run *run, cons
     return NULL;
 }
 
-static void tell(struct inquiry *it, const struct run_check *check, uint64_t id, struct cause *cause) {
+static void tell(struct analysis *it, const struct run_check *check, uint64_t id, struct cause *cause) {
     struct work_index index = work_index_make(it->journal);
     struct request_work work = request_work_of(&index, id);
     it->work = &work;
@@ -214,8 +214,8 @@ struct cause cause_of_check(const struct run *run, const struct run_check *check
     struct request_story story = request_story_of(run, check);
     if (story.count > 0) {
         const uint64_t id = check->result.requests[0] != 0 ? check->result.requests[0] : story.ids[0];
-        struct inquiry inquiry = {.run = run, .journal = journal_of(run->cluster), .table = check->about->table};
-        tell(&inquiry, check, id, &cause);
+        struct analysis analysis = {.run = run, .journal = journal_of(run->cluster), .table = check->about->table};
+        tell(&analysis, check, id, &cause);
         cause.fault = cause.fault != NULL || cause.is_certain ? cause.fault : fault_of_story(run, &story);
         cause.at = requests_start(run->measures, id) != SIM_NEVER ? requests_start(run->measures, id) : -1;
     }

@@ -3,6 +3,7 @@
 #ifndef SIM_EXT_SERVICES_REPORT_CAUSE_H
 #define SIM_EXT_SERVICES_REPORT_CAUSE_H
 
+#include "sim/judge/result.h"
 #include "sim/run/additions.h"
 
 struct cause cause_of_check(const struct run *run, const struct run_check *check);

@@ -30,8 +30,9 @@ void consumer_course_add_backlog(const struct run *run, struct course *course) {
 /* No client waits for consumers, so the table does not show their repeats. With a check of them, they are either
  * harmless or a broken goal. */
 void consumer_course_add_repeats(const struct run *run, struct sentence *it) {
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        if (run->checks[i].about != NULL && text_has_word("exactly-once at-most-once", run->checks[i].name)) {
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        if (run->result->checks[i].about != NULL &&
+            text_has_word("exactly-once at-most-once", run->result->checks[i].name)) {
             return;
         }
     }

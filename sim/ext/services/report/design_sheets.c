@@ -5,7 +5,7 @@
 #include "sim/base/units.h"
 #include "sim/ext/services/design/nesting.h"
 #include "sim/ext/services/report/handler_times.h"
-#include "sim/judge/cut_off_doubt.h"
+#include "sim/report/metric_words.h"
 #include "sim/run/words/phrase.h"
 
 #include <inttypes.h>
@@ -44,7 +44,7 @@ static char *metric_cell(const struct run *run, const char *owner, const char *m
     const struct window *all = measures_find_window(run->measures, "all");
     const bool is_shown = !hides_zero || (measures_value(run->measures, name, all, &value) && value != 0);
     char *cell =
-        is_shown && cut_off_doubt_print(text, sizeof text, run->measures, name, all) ? memory_text(text) : NULL;
+        is_shown && metric_print_bounded(text, sizeof text, run->measures, name, all) ? memory_text(text) : NULL;
     free(name);
     return cell;
 }

@@ -7,7 +7,7 @@
 
 #include <stdlib.h>
 
-struct inquiry {
+struct analysis {
     const struct run *run;
     const struct journal *journal;
     struct sort_entry *lock_waits; /* by the id of the waiter */
@@ -22,16 +22,16 @@ static sim_time earlier(sim_time a, sim_time b) {
     return a < b ? a : b;
 }
 
-static const struct step_record *record_at(const struct inquiry *it, uint32_t place) {
+static const struct step_record *record_at(const struct analysis *it, uint32_t place) {
     return &it->journal->steps[it->work.steps[place]];
 }
 
 /* ---- One step ---- */
 
-static struct failure_group blame_task(const struct inquiry *it, uint32_t index, sim_time until);
+static struct failure_group blame_task(const struct analysis *it, uint32_t index, sim_time until);
 
 /* The request's last task at this endpoint; DESIGN_NONE: none. `call` is NULL for a client. */
-static uint32_t last_task(const struct inquiry *it, uint16_t endpoint, const struct design_step *call,
+static uint32_t last_task(const struct analysis *it, uint16_t endpoint, const struct design_step *call,
                           struct interval period) {
     uint32_t found = DESIGN_NONE;
     for (uint32_t i = 0; i < it->work.task_count; i++) {
@@ -49,7 +49,7 @@ static uint32_t last_task(const struct inquiry *it, uint16_t endpoint, const str
 }
 
 /* Whether the step spent most of the period in waits for locks. */
-static bool has_waited_for_lock(const struct inquiry *it, const struct step_record *record, struct interval period) {
+static bool has_waited_for_lock(const struct analysis *it, const struct step_record *record, struct interval period) {
     const uint32_t count = it->journal->lock_wait_count;
     sim_time waited = 0;
     for (uint32_t i = work_first_with(it->lock_waits, count, record->id);
@@ -77,7 +77,7 @@ static enum failure_reason reason_of_reply(enum reply_reason reason) {
     return reason <= REASON_BREAKER ? reasons[reason] : FAILURE_ERROR;
 }
 
-static struct failure_group blame_step(const struct inquiry *it, const struct step_record *record, sim_time until,
+static struct failure_group blame_step(const struct analysis *it, const struct step_record *record, sim_time until,
                                        enum failure_reason reason) {
     const struct service_design *design = it->journal->design;
     const struct design_step *step = &design->steps[record->step];
@@ -113,13 +113,13 @@ static bool is_recovery(const struct service_design *design, uint32_t step) {
 }
 
 /* A request also waits for the steps of its batch. */
-static bool is_awaited(const struct inquiry *it, const struct step_record *record, uint32_t task) {
+static bool is_awaited(const struct analysis *it, const struct step_record *record, uint32_t task) {
     const struct task_record *own = &it->journal->tasks[record->task];
     return record->task == task || (own->origin == TASK_BATCH && own->handler == it->journal->tasks[task].handler);
 }
 
 /* The last step that failed by itself, and not because one inside it did; NULL: none. */
-static const struct step_record *failed_step(const struct inquiry *it, uint32_t task) {
+static const struct step_record *failed_step(const struct analysis *it, uint32_t task) {
     const struct service_design *design = it->journal->design;
     const struct step_record *found = NULL;
     for (uint32_t i = 0; i < it->work.step_count; i++) {
@@ -140,7 +140,7 @@ static const struct step_record *failed_step(const struct inquiry *it, uint32_t 
 }
 
 /* The time of a step until then, without the steps inside it. */
-static sim_time own_time(const struct inquiry *it, uint32_t place, sim_time until) {
+static sim_time own_time(const struct analysis *it, uint32_t place, sim_time until) {
     const struct step_record *record = record_at(it, place);
     const struct design_step *step = &it->journal->design->steps[record->step];
     const bool has_inner = step->body.count + step->other.count + step->on_error.count > 0;
@@ -154,7 +154,7 @@ static sim_time own_time(const struct inquiry *it, uint32_t place, sim_time unti
     return step->kind == STEP_BATCH ? earlier(time, step->within) : time;
 }
 
-static struct failure_group blame_longest(const struct inquiry *it, uint32_t index, sim_time until) {
+static struct failure_group blame_longest(const struct analysis *it, uint32_t index, sim_time until) {
     const struct task_record *task = &it->journal->tasks[index];
     const uint32_t system = it->journal->design->handlers[task->handler].system;
     const struct step_record *longest = NULL;
@@ -179,7 +179,7 @@ static struct failure_group blame_longest(const struct inquiry *it, uint32_t ind
 }
 
 /* `until` is when its caller had the reply, or gave up. */
-static struct failure_group blame_task(const struct inquiry *it, uint32_t index, sim_time until) {
+static struct failure_group blame_task(const struct analysis *it, uint32_t index, sim_time until) {
     const struct task_record *task = &it->journal->tasks[index];
     const uint32_t system = it->journal->design->handlers[task->handler].system;
     if (task->ended >= until) {
@@ -228,7 +228,7 @@ static bool has_queue(const struct run *run, uint32_t system, sim_time waited) {
     return false;
 }
 
-static struct failure_group blame_request(const struct inquiry *it, const struct operation *operation) {
+static struct failure_group blame_request(const struct analysis *it, const struct operation *operation) {
     const struct interval period = {operation->invoked, operation->completed};
     const uint32_t task = last_task(it, operation->offset, NULL, period);
     const uint32_t target =
@@ -286,7 +286,7 @@ static struct sort_entry *sort_lock_waits(const struct journal *journal) {
 
 struct failures failures_in(const struct run *run, struct interval period) {
     struct failures failures = {0};
-    struct inquiry it = {.run = run, .journal = journal_with_steps(run->cluster)};
+    struct analysis it = {.run = run, .journal = journal_with_steps(run->cluster)};
     const struct history *history = load_history(run->load);
     struct work_index index = {0};
     for (uint32_t i = 0; it.journal != NULL && i < history->count && history->operations[i].invoked < period.until;

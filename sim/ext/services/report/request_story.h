@@ -3,6 +3,7 @@
 #ifndef SIM_EXT_SERVICES_REPORT_REQUEST_STORY_H
 #define SIM_EXT_SERVICES_REPORT_REQUEST_STORY_H
 
+#include "sim/judge/result.h"
 #include "sim/run/run.h"
 
 enum { REQUEST_STORY_EVENTS = 30 }; /* at most */

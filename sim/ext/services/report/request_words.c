@@ -1,6 +1,7 @@
 #include "sim/ext/services/report/request_words.h"
 
 #include "sim/base/units.h"
+#include "sim/judge/result.h"
 
 #include <string.h>
 

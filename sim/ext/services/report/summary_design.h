@@ -4,6 +4,7 @@
 
 #include "sim/analysis/utilisation.h"
 #include "sim/format/json_write.h"
+#include "sim/judge/result.h"
 
 void summary_add_handlers(const struct run *run, struct json_writer *json); /* "handlers", "failed_requests" */
 void summary_add_story(const struct run *run, const struct run_check *check, struct json_writer *json); /* "story" */

@@ -7,6 +7,7 @@
 #include "sim/command/base/terminal/progress.h"
 #include "sim/command/base/terminal/table.h"
 #include "sim/command/report/report.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/ext/exports/command/operators.h"
 #include "sim/ext/exports/command/report_detection.h"
 #include "sim/ext/teaching/command/course_guess.h"
@@ -71,7 +72,7 @@ static enum exit_status measure(const struct course_row *row, const struct cours
         return EXIT_INPUT;
     }
     struct run_options options = {.progress = stopped_watch_run};
-    struct run *run = run_execute(scenario, &options);
+    struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
     progress_clear();
     const struct interval last = {run->ended - 2 * SIM_SECOND, run->ended};
     const struct window in_the_end = {.name = NULL, .intervals = &last, .count = 1};
@@ -85,7 +86,7 @@ static enum exit_status measure(const struct course_row *row, const struct cours
             values[i] = measures_cut_off(run->measures, columns[i].metric, window).failed_share > 0 ? INFINITY : NAN;
         }
     }
-    enum exit_status status = exit_of_verdict(run->verdict);
+    enum exit_status status = exit_of_verdict(result_verdict(run->result));
     run_free(run);
     scenario_free(scenario);
     return status;
@@ -169,15 +170,16 @@ static enum exit_status answer_seen(const struct course_question *question) {
         return EXIT_INPUT;
     }
     struct run_options options = {.keep_probes = true, .progress = stopped_watch_run};
-    struct run *run = run_prepare(scenario, &options);
+    struct run *run = evaluation_begin(scenario, &options, &evaluation_of_rows);
     operators_watch(&operators, run);
-    run_conclude(run);
+    evaluation_finish(run);
     struct telemetry_report seen = operators_telemetry(&operators, run);
     progress_clear();
     if (!run->was_stopped) {
         report_telemetry(&seen, 0, stdout);
     }
-    enum exit_status status = exit_worse(exit_of_verdict(run->verdict), operators_write(&operators, run, stdout));
+    enum exit_status status =
+        exit_worse(exit_of_verdict(result_verdict(run->result)), operators_write(&operators, run, stdout));
     run_free(run);
     scenario_free(scenario);
     return status;

@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/evaluate/evaluate.h"
+
 bool decision_find(const struct scenario *scenario, const struct model_list *models,
                    const struct challenge_design *design, const struct judged_design *judged,
                    struct decision *decision) {
@@ -14,13 +16,13 @@ bool decision_find(const struct scenario *scenario, const struct model_list *mod
     if (tried == NULL) {
         return false;
     }
-    struct run *run = run_execute(tried, &(struct run_options){.keep_probes = true});
+    struct run *run = evaluate(tried, &(struct run_options){.keep_probes = true}, &evaluation_of_rows);
     uint32_t missed = 0;
-    while (missed < run->expectation_count && !design_misses(&run->expectations[missed])) {
+    while (missed < run->result->expectation_count && !design_misses(&run->result->expectations[missed])) {
         missed++;
     }
     *decision = (struct decision){.seed = judged->failed_seed};
-    if (missed < run->expectation_count) {
+    if (missed < run->result->expectation_count) {
         struct text words = {0};
         design_goal_words(&scenario->expectations[missed], &words);
         snprintf(decision->goal, sizeof decision->goal, "%s", words.bytes);

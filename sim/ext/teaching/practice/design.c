@@ -1,8 +1,10 @@
 #include "sim/ext/teaching/practice/design.h"
 
 #include "sim/base/units.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/host/workers.h"
 #include "sim/report/expectation.h"
+#include "sim/report/reasons.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -63,19 +65,19 @@ bool design_misses(const struct run_expectation *judged) {
 }
 
 static void judge_run(const struct run *run, struct seed_result *result) {
-    for (uint32_t i = 0; i < run->expectation_count && i < CHALLENGE_MOST_GOALS; i++) {
-        const struct run_expectation *judged = &run->expectations[i];
+    for (uint32_t i = 0; i < run->result->expectation_count && i < CHALLENGE_MOST_GOALS; i++) {
+        const struct run_expectation *judged = &run->result->expectations[i];
         result->goals[i].is_missed = design_misses(judged);
         result->goals[i].has_value = judged->has_value;
         result->goals[i].value = judged->value;
-        copy_line(result->goals[i].detail, judged->detail);
+        copy_line(result->goals[i].detail, reason_words(&judged->reason).text);
         result->has_failed = result->has_failed || result->goals[i].is_missed;
     }
-    for (uint32_t i = 0; i < run->check_count && result->broken[0] == '\0'; i++) {
-        const struct run_check *check = &run->checks[i];
-        if (run_check_is_unexpected(run, check) && !check->was_asked) {
-            snprintf(result->broken, sizeof result->broken, "%s: %.*s", check->label,
-                     (int)strcspn(check->result.detail, "\n"), check->result.detail);
+    for (uint32_t i = 0; i < run->result->check_count && result->broken[0] == '\0'; i++) {
+        const struct run_check *check = &run->result->checks[i];
+        if (run_check_is_unexpected(check) && !check->was_asked) {
+            const struct check_detail detail = check_detail(run, check);
+            snprintf(result->broken, sizeof result->broken, "%s: %.*s", check->label, detail.first_line, detail.text);
             result->has_failed = true;
         }
     }
@@ -89,7 +91,7 @@ static int run_seed(void *context, uint64_t task, struct text *out) {
     struct scenario *scenario =
         design_read(order->scenario, order->models, judging->design, order->first_seed + task, &errors);
     if (scenario != NULL) {
-        struct run *run = run_execute(scenario, &(struct run_options){0});
+        struct run *run = evaluate(scenario, &(struct run_options){0}, &evaluation_of_rows);
         result.is_possible = true;
         result.node_count = scenario->node_count;
         judge_run(run, &result);
@@ -224,8 +226,10 @@ void design_goal_words(const struct expectation *goal, struct text *out) {
 }
 
 void design_result_words(const struct expectation *goal, const struct judged_goal *judged, struct text *out) {
-    struct run_expectation result = {.expectation = goal, .has_value = judged->has_value, .value = judged->value};
-    memcpy(result.detail, judged->detail, sizeof result.detail);
+    const struct run_expectation result = {.expectation = goal,
+                                           .has_value = judged->has_value,
+                                           .value = judged->value,
+                                           .reason = {REASON_QUOTED, .names = {judged->detail}}};
     expectation_result(&result, out);
 }
 

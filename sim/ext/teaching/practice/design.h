@@ -3,6 +3,7 @@
 #define SIM_STUDY_PRACTICE_DESIGN_H
 
 #include "sim/ext/teaching/scenario/challenge.h"
+#include "sim/judge/result.h"
 #include "sim/run/run.h"
 
 enum { DESIGN_DETAIL_BYTES = 256, DESIGN_MOST_SETS = CHALLENGE_MOST_SETS };

@@ -6,6 +6,7 @@
 #include "sim/report/causes/trouble.h"
 #include "sim/report/check_words.h"
 #include "sim/report/goals.h"
+#include "sim/report/reasons.h"
 #include "sim/report/story/story.h"
 #include "sim/trace/critical_paths.h"
 
@@ -153,7 +154,7 @@ static void moment_of_check(const struct run *run, const struct run_check *check
     }
     snprintf(moment->event, sizeof moment->event, "%s%s%.250s.%s%.300s", when, at >= 0 ? ": " : "", missed.text,
              cause.text[0] != '\0' ? " " : "", cause.text);
-    copy_evidence(check->result.detail, moment->evidence);
+    copy_evidence(check_detail(run, check).text, moment->evidence);
 }
 
 void moment_of_goal(const struct run *run, uint32_t expectation, struct deciding_moment *moment) {
@@ -162,18 +163,19 @@ void moment_of_goal(const struct run *run, uint32_t expectation, struct deciding
     if (goal->kind == EXPECT_METRIC) {
         moment_of_metric(run, goal, moment);
     }
-    for (uint32_t i = 0; i < run->check_count && goal->kind == EXPECT_CHECK && moment->event[0] == '\0'; i++) {
-        if (strcmp(run->checks[i].name, goal->subject) == 0 && run->checks[i].result.verdict == VERDICT_VIOLATED) {
-            moment_of_check(run, &run->checks[i], moment);
+    for (uint32_t i = 0; i < run->result->check_count && goal->kind == EXPECT_CHECK && moment->event[0] == '\0'; i++) {
+        if (strcmp(run->result->checks[i].name, goal->subject) == 0 &&
+            run->result->checks[i].result.verdict == VERDICT_VIOLATED) {
+            moment_of_check(run, &run->result->checks[i], moment);
         }
     }
 }
 
 void moment_of_broken(const struct run *run, struct deciding_moment *moment) {
     *moment = (struct deciding_moment){.at = -1, .until = -1};
-    for (uint32_t i = 0; i < run->check_count && moment->event[0] == '\0'; i++) {
-        if (run_check_is_unexpected(run, &run->checks[i]) && !run->checks[i].was_asked) {
-            moment_of_check(run, &run->checks[i], moment);
+    for (uint32_t i = 0; i < run->result->check_count && moment->event[0] == '\0'; i++) {
+        if (run_check_is_unexpected(&run->result->checks[i]) && !run->result->checks[i].was_asked) {
+            moment_of_check(run, &run->result->checks[i], moment);
         }
     }
 }

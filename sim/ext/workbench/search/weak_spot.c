@@ -3,6 +3,7 @@
 #include "sim/analysis/service/table.h"
 #include "sim/analysis/time_series.h"
 #include "sim/base/memory.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/ext/services/design/design.h"
 #include "sim/format/json.h"
 #include "sim/report/goals.h"
@@ -132,10 +133,11 @@ static bool is_usual(const struct hunt *hunt, const struct run *run, const struc
 /* Returns their number; free() the list. Its first is the most telling. */
 static uint32_t list_weaknesses(const struct hunt *hunt, const struct run *run, struct weakness **list) {
     uint32_t count = 0;
-    *list = memory_new((size_t)run->check_count + run->expectation_count + 1, sizeof **list);
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        if (run_check_is_unexpected(run, &run->checks[i]) && !is_usual(hunt, run, &run->checks[i])) {
-            (*list)[count++] = (struct weakness){.kind = WEAK_CHECK, .name = phrase_of("%s", run->checks[i].label)};
+    *list = memory_new((size_t)run->result->check_count + run->result->expectation_count + 1, sizeof **list);
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        if (run_check_is_unexpected(&run->result->checks[i]) && !is_usual(hunt, run, &run->result->checks[i])) {
+            (*list)[count++] =
+                (struct weakness){.kind = WEAK_CHECK, .name = phrase_of("%s", run->result->checks[i].label)};
         }
     }
     for (uint32_t i = 0; i < hunt->order->usual_goals; i++) {
@@ -143,8 +145,9 @@ static uint32_t list_weaknesses(const struct hunt *hunt, const struct run *run, 
             (*list)[count++] = (struct weakness){.kind = WEAK_USUAL, .name = phrase_of("%u", i), .usual_goal = i};
         }
     }
-    for (uint32_t i = 0; i < run->expectation_count; i++) {
-        if (run->expectations[i].expectation->kind == EXPECT_METRIC && goal_is_missed(&run->expectations[i])) {
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        if (run->result->expectations[i].expectation->kind == EXPECT_METRIC &&
+            goal_is_missed(&run->result->expectations[i])) {
             (*list)[count++] = (struct weakness){.kind = WEAK_BOUND, .name = phrase_of("%u", i)};
         }
     }
@@ -170,7 +173,8 @@ static struct weakness try_variant(struct hunt *hunt, const struct variant *vari
     struct scenario *scenario = read_tree(hunt, tree);
     cJSON_Delete(tree);
     if (scenario != NULL) {
-        struct run *run = run_execute(scenario, &(struct run_options){.linear_steps = TRIAL_CHECKER_STEPS});
+        struct run *run =
+            evaluate(scenario, &(struct run_options){.linear_steps = TRIAL_CHECKER_STEPS}, &evaluation_of_rows);
         for (uint32_t i = list_weaknesses(hunt, run, &list); i-- > 0;) {
             found =
                 (wanted != NULL ? is_among(wanted, 1, &list[i]) : !is_among(hunt->known, hunt->known_count, &list[i]))
@@ -404,7 +408,8 @@ static void run_unchanged(struct hunt *hunt) {
         hunt->has_goals = hunt->has_goals || goal_is_wish(goal);
         hunt->has_checks = hunt->has_checks || (goal_is_wish(goal) && goal->kind == EXPECT_CHECK);
     }
-    struct run *run = run_execute(hunt->scenario, &(struct run_options){.linear_steps = TRIAL_CHECKER_STEPS});
+    struct run *run =
+        evaluate(hunt->scenario, &(struct run_options){.linear_steps = TRIAL_CHECKER_STEPS}, &evaluation_of_rows);
     hunt->failed_share = failed_share(run);
     hunt->known_count = list_weaknesses(hunt, run, &hunt->known);
     run_free(run);

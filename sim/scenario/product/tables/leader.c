@@ -1,4 +1,5 @@
 /* The products of the model leader. Only data. */
+#include "sim/measure/metric_name.h"
 #include "sim/scenario/product/tables/tables.h"
 
 static const struct product_setting redis_sentinel[] = {
@@ -264,16 +265,19 @@ static const struct product_harm mongodb_harms[] = {
     {.gap = {GAP_SILENT, NULL, "the 10 s for which a new primary of MongoDB waits for a silent member"},
      .longer = 10 * SECONDS},
     {.gap = {GAP_CRASH_RESTART, "replication=async", "writes that MongoDB acknowledges before they are in its journal"},
-     .turns = "no-lost-writes lost",
+     .turns = "no-lost-writes",
+     .turns_metrics = METRIC_LOST,
      .unless = "j"},
     NO_MORE_HARMS,
 };
 
 static const struct product_harm sentinel_harms[] = {
     {.gap = {GAP_LOST_DISK, NULL, "an empty primary of Redis that empties its replicas"},
-     .turns = "no-lost-writes linearizable lost"},
+     .turns = "no-lost-writes linearizable",
+     .turns_metrics = METRIC_LOST},
     {.gap = {GAP_CRASH_RESTART, NULL, "the loss of a restarted Redis, which has only its last snapshot"},
-     .turns = "no-lost-writes linearizable lost",
+     .turns = "no-lost-writes linearizable",
+     .turns_metrics = METRIC_LOST,
      .unless = "appendonly"},
     {.gap = {GAP_STALL, NULL, "writes of Redis that wait for no disk"}, .unless = "appendonly", .is_benefit = true},
     NO_MORE_HARMS,
@@ -296,7 +300,8 @@ static const struct product_harm postgresql_harms[] = {
     {STAYS_DOWN},
     {STAYS_DOWN, .is_benefit = true,
      .turns = "leader-append-only log-matching leader-completeness state-machine-safety linearizable "
-              "strict-serializable read-your-writes monotonic-reads stale"},
+              "strict-serializable read-your-writes monotonic-reads",
+     .turns_metrics = METRIC_STALE},
     NO_MORE_HARMS,
 };
 

@@ -1,4 +1,5 @@
 /* The products of the model multileader. Only data. */
+#include "sim/measure/metric_name.h"
 #include "sim/scenario/product/tables/tables.h"
 
 static const struct product_setting global_table[] = {
@@ -16,7 +17,8 @@ static const struct product_gap global_table_gaps[] = {
 /* Amazon promises no bound on that time. The 3 s are our own allowance. */
 static const struct product_harm global_table_harms[] = {
     {.gap = {GAP_ALWAYS, NULL, "the seconds that DynamoDB may take to send a write to other regions"},
-     .turns = "rpo stale staleness",
+     .turns = "",
+     .turns_metrics = METRIC_RECOVERY_POINT | METRIC_STALE | METRIC_STALENESS,
      .longer = 3 * SECONDS},
     NO_MORE_HARMS,
 };

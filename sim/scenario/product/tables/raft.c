@@ -1,4 +1,5 @@
 /* The products of the model raft. Only data. */
+#include "sim/measure/metric_name.h"
 #include "sim/scenario/product/tables/tables.h"
 
 static const struct product_setting etcd[] = {
@@ -248,7 +249,8 @@ static const struct product_gap consul_gaps[] = {
 /* Consul, Consistency modes: only the mode "consistent" is without this exception. */
 static const struct product_harm consul_harms[] = {
     {.gap = {GAP_LEADER_SILENT, "reads=lease", "the stale default reads of an old leader of Consul"},
-     .turns = "linearizable strict-serializable read-your-writes monotonic-reads stale"},
+     .turns = "linearizable strict-serializable read-your-writes monotonic-reads",
+     .turns_metrics = METRIC_STALE},
     NO_MORE_HARMS,
 };
 

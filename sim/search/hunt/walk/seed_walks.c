@@ -2,9 +2,11 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/format/json.h"
 #include "sim/host/workers.h"
 #include "sim/judge/claims.h"
+#include "sim/run/checks/chosen.h"
 #include "sim/scenario/results.h"
 #include "sim/search/hunt/swarm_internal.h"
 #include "sim/search/hunt/walk/walk.h"
@@ -152,12 +154,12 @@ static struct trial try_walk(const struct walk_setting *setting, uint64_t seed, 
     struct scenario scenario = *setting->scenario;
     struct script script = *scenario.script;
     scenario.script = &script;
-    struct run *run = run_prepare(&scenario, &options);
+    struct run *run = evaluation_begin(&scenario, &options, &evaluation_of_rows);
     walk_play(run, &(struct walk_order){seed, setting->allowed, note_step, &scribe});
     run_until(run, scenario.duration);
     script.steps = scribe.steps; /* they decide which claims apply */
     script.count = scribe.count;
-    run_conclude(run);
+    evaluation_finish(run);
     const struct trial trial = trial_of_run(run);
     run_free(run);
     free(scribe.steps);

@@ -1,0 +1,260 @@
+#include "sim/judge/durability.h"
+
+#include "sim/base/memory.h"
+#include "sim/check/data/timelines.h"
+#include "sim/judge/rules/rules.h"
+#include "sim/load/judged.h"
+#include "sim/measure/clients/loss.h"
+#include "sim/measure/evidence.h"
+#include "sim/run/planner.h"
+#include "sim/scenario/places/regions.h"
+
+#include <assert.h>
+#include <stdlib.h>
+
+/* A recovery counts if the run goes on for half as long again. */
+static constexpr double watch_factor = 1.5;
+/* A system that has not recovered by itself after this time, or after its own limit of progress, never will. */
+static constexpr sim_time usual_longest_watch = 120 * SIM_SECOND;
+
+static struct run_expectation by_time(struct run_expectation row, sim_time time, struct reason reason) {
+    row.has_value = true;
+    row.value = (double)time / 1e9;
+    row.verdict = expectation_allows(row.expectation, row.value) ? VERDICT_HOLDS : VERDICT_VIOLATED;
+    row.reason = reason;
+    return row;
+}
+
+static struct run_expectation without_copies(struct run_expectation row, const struct loss_damage *damage) {
+    const bool is_all = damage->bare_keys == damage->keys;
+    return row_endless(row, (struct reason){.code = is_all ? REASON_NO_COPY_OF_ANY_KEY : REASON_NO_COPY_OF_SOME_KEYS});
+}
+
+bool reason_is_loss_of_all_copies(const struct reason *reason) {
+    return reason->code == REASON_NO_COPY_OF_ANY_KEY || reason->code == REASON_NO_COPY_OF_SOME_KEYS ||
+           reason->code == REASON_NO_COPY_OF_SOME_DATA;
+}
+
+/* ---- RTO ---- */
+
+static bool is_recovered(const struct loss_recovery *recovery) {
+    return recovery->time != SIM_NEVER && watch_factor * (double)recovery->time <= (double)recovery->watched;
+}
+
+/* The longest watch ends in time for a recovery at the limit of progress. */
+static sim_time longest_watch(const struct scenario *scenario) {
+    const sim_time own = (sim_time)(watch_factor * (double)run_progress_limit(scenario));
+    return own > usual_longest_watch ? own : usual_longest_watch;
+}
+
+static void read_recovery(const struct run *longer, const struct rerun *, void *recovery) {
+    *(struct loss_recovery *)recovery = loss_recovery(longer->measures);
+}
+
+/* Asks for ever longer runs, until it is clear whether the clients are served again. False: it stays unclear. */
+static bool watch_recovery(const struct run *run, struct loss_recovery *recovery) {
+    *recovery = loss_recovery(run->measures);
+    const sim_time longest = longest_watch(run->scenario), first = recovery->watched;
+    while (recovery->is_known && !is_recovered(recovery) && recovery->watched < longest) {
+        const sim_time watched = recovery->watched;
+        const sim_time next = watched > 0 && 4 * watched < longest / 2 ? 4 * watched : longest;
+        const struct rerun longer = {RERUN_AFTER_LOSS, .at = SIM_NEVER, .longer = next - first, .read = read_recovery};
+        if (run_again(run, &longer, recovery) != RERUN_RAN || recovery->watched <= watched) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static struct run_expectation judge_rto(const struct run *run, struct run_expectation row) {
+    const struct loss_damage damage = loss_damage(run->measures);
+    if (damage.bare_keys > 0) {
+        return without_copies(row, &damage);
+    }
+    struct loss_recovery recovery;
+    const bool is_clear = watch_recovery(run, &recovery);
+    if (!recovery.is_known || !is_clear) {
+        return row_inconclusive(
+            row, (struct reason){.code = recovery.is_known ? REASON_CLIENTS_STOP_EARLY : REASON_NO_REQUEST_AFTER_LOSS});
+    }
+    const char *place =
+        recovery.place != CONFIG_NO_REGION ? region_place(&run->scenario->network, recovery.place) : nullptr;
+    if (is_recovered(&recovery)) {
+        return by_time(
+            row, recovery.time,
+            (struct reason){REASON_RECOVERS, .times = {recovery.time}, .names = {place}, .operation = recovery.kind});
+    }
+    return row_endless(row, (struct reason){REASON_NEVER_RECOVERS, .figures = {recovery.troubled_share},
+                                            .times = {recovery.watched}, .names = {place}, .operation = recovery.kind});
+}
+
+/* ---- RPO ---- */
+
+/* The last pages of a feed show which posts are lost, but not when they were acknowledged. */
+static void add_posts(const struct run *run, struct loss_damage *damage) {
+    const struct scenario *scenario = run->scenario;
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        const struct workload_config *workload = &scenario->workloads[i];
+        if (workload->kind != WORKLOAD_FEED) {
+            continue;
+        }
+        const struct check_question question = {.cluster = run->cluster,
+                                                .history = load_history(run->load),
+                                                .measures = run->measures,
+                                                .systems = scenario->systems,
+                                                .system = workload->target,
+                                                .workload = (uint16_t)i,
+                                                .is_whole = true,
+                                                .settles = load_settles(workload, scenario->duration)};
+        const struct check_result pages = timelines_check(&question);
+        const uint64_t lost = timelines_count_lost(&question);
+        bool has_audit = false;
+        for (const struct operation *it = question.history->operations;
+             it < question.history->operations + question.history->count; it++) {
+            has_audit |= it->workload == i && it->offset == PAGE_AUDITED && measures_is_served(run->measures, it);
+        }
+        const bool are_others_known = damage->is_known || scenario->workload_count == 1;
+        damage->is_known = are_others_known && has_audit && lost == 0 && pages.verdict != VERDICT_INCONCLUSIVE;
+        damage->writes += lost;
+    }
+}
+
+static struct loss_damage damage_of(const struct run *run) {
+    struct loss_damage damage = loss_damage(run->measures);
+    add_posts(run, &damage);
+    return damage;
+}
+
+/* A client that is served at the end of the run; UINT32_MAX: there is none. */
+static uint32_t find_served_client(const struct run *run, uint32_t workload) {
+    const struct history *history = load_judged(run->load);
+    const struct workload_config *config = &run->scenario->workloads[workload];
+    for (uint32_t i = history->count; i > 0 && history->operations[i - 1].invoked > loss_moment(run->measures); i--) {
+        const struct operation *it = &history->operations[i - 1];
+        if (it->workload == workload && measures_is_served(run->measures, it)) {
+            return run->scenario->node_count + it->process - config->first_client;
+        }
+    }
+    return UINT32_MAX;
+}
+
+/* A key has lost a write if its last read is stale. */
+static void read_last_values(const struct run *run, const struct rerun *rerun, void *answer) {
+    const struct history *history = load_history(run->load);
+    const sim_time loss = rerun->at, start = run->scenario->workloads[0].besides[0];
+    sim_time *ages = measures_read_ages(run->measures);
+    struct loss_damage damage = {.is_known = true};
+    for (uint32_t k = 0; k < rerun->read_count; k++) {
+        uint32_t last = history->count;
+        while (last > 0 && history->operations[last - 1].invoked >= start &&
+               (history->operations[last - 1].key != rerun->reads[k].key || ages[last - 1] == READ_AGE_UNJUDGED)) {
+            last--;
+        }
+        const bool is_read = last > 0 && history->operations[last - 1].invoked >= start;
+        damage.is_known &= is_read;
+        if (is_read && ages[last - 1] != READ_AGE_FRESH) {
+            const sim_time acknowledged = history->operations[last - 1].invoked - ages[last - 1];
+            const sim_time age = acknowledged < loss ? loss - acknowledged : 1;
+            damage.age = age > damage.age ? age : damage.age;
+            damage.writes++;
+        }
+    }
+    free(ages);
+    *(struct loss_damage *)answer = damage;
+}
+
+/* For a model that does not show what its nodes hold: a client reads the keys of the last writes before the loss. */
+static struct loss_damage read_back(const struct run *run) {
+    constexpr uint32_t most_keys = 2000;
+    const struct workload_config *workload = &run->scenario->workloads[0];
+    const uint32_t client = find_served_client(run, 0);
+    struct loss_damage damage = {.is_known = false};
+    if (run->scenario->workload_count > 1 || workload_kinds[workload->kind].family != FAMILY_REGISTERS ||
+        workload->besides_count > 0 || workload->lifetime > 0 || client == UINT32_MAX) {
+        return damage;
+    }
+    const struct history *history = load_judged(run->load);
+    struct aim *reads = memory_new(most_keys, sizeof *reads);
+    struct rerun rerun = {RERUN_READ_BACK, .at = loss_moment(run->measures), .reads = reads, .read = read_last_values};
+    for (uint32_t i = history->count; i > 0 && rerun.read_count < most_keys; i--) {
+        const struct operation *it = &history->operations[i - 1];
+        bool is_new = it->invoked < rerun.at && operation_has_written(it);
+        for (uint32_t k = 0; k < rerun.read_count && is_new; k++) {
+            is_new = reads[k].key != it->key;
+        }
+        if (is_new) {
+            reads[rerun.read_count++] = (struct aim){true, OP_READ, it->key, NODE_NONE, client};
+        }
+    }
+    damage.is_known = rerun.read_count > 0 && run_again(run, &rerun, &damage) == RERUN_RAN && damage.is_known;
+    free(reads);
+    return damage;
+}
+
+static void read_damage(const struct run *quiet, const struct rerun *, void *damage) {
+    *(struct loss_damage *)damage = damage_of(quiet);
+}
+
+static struct loss_damage damage_without_later_writes(const struct run *run, sim_time longer) {
+    const struct rerun quiet = {RERUN_AFTER_LOSS, .at = loss_moment(run->measures), .longer = longer,
+                                .read = read_damage};
+    struct loss_damage damage;
+    return run_again(run, &quiet, &damage) == RERUN_RAN ? damage : (struct loss_damage){.is_known = false};
+}
+
+static bool has_feed(const struct scenario *scenario) {
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        if (scenario->workloads[i].kind == WORKLOAD_FEED) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The worse of the run's own damage, and of that without later writes. */
+static struct loss_damage find_damage(const struct run *run, struct loss_damage damage) {
+    struct loss_damage quiet = damage_without_later_writes(run, 0);
+    if (!quiet.is_known && quiet.writes == 0) { /* a new leader may need more time */
+        quiet = damage_without_later_writes(run, longest_watch(run->scenario));
+    }
+    if (!quiet.is_known && quiet.writes == 0) {
+        quiet = read_back(run);
+    }
+    damage.is_known = quiet.is_known && (damage.is_known || damage.writes == 0);
+    damage.writes = quiet.writes > damage.writes ? quiet.writes : damage.writes;
+    damage.age = quiet.age > damage.age ? quiet.age : damage.age;
+    if (damage.is_known && has_feed(run->scenario)) {
+        struct loss_recovery recovery; /* a store that has not failed over has not lost its last posts yet */
+        damage.is_known = watch_recovery(run, &recovery) && is_recovered(&recovery);
+    }
+    return damage;
+}
+
+static struct run_expectation judge_rpo(const struct run *run, struct run_expectation row) {
+    const struct expectation *limit = row.expectation;
+    const struct loss_damage own = damage_of(run);
+    if (own.bare_keys > 0) {
+        return without_copies(row, &own);
+    }
+    const struct loss_damage damage = find_damage(run, own);
+    struct reason lost = {REASON_WRITES_LOST, .figures = {(double)damage.writes}};
+    if (damage.is_known || (limit->has_high && (double)damage.age / 1e9 > limit->high)) {
+        return by_time(row, damage.age, lost);
+    }
+    if (damage.writes > 0 && limit->has_high && limit->high == 0) {
+        return row_violated(row, lost);
+    }
+    lost.code = damage.writes > 0 ? REASON_WRITES_LOST_OF_UNKNOWN_AGE : REASON_LOSS_UNKNOWN;
+    return row_inconclusive(row, lost);
+}
+
+struct run_expectation durability_judge(const struct run *run, struct run_expectation row) {
+    if (loss_moment(run->measures) == SIM_NEVER) {
+        return row_inconclusive(row, (struct reason){.code = REASON_NO_FAULT});
+    }
+    if (run->was_stopped || world_is_stopped(run->world)) {
+        return row_inconclusive(row, (struct reason){.code = REASON_STOPPED});
+    }
+    assert(expectation_is_rto(row.expectation) || expectation_is_rpo(row.expectation));
+    return expectation_is_rto(row.expectation) ? judge_rto(run, row) : judge_rpo(run, row);
+}

@@ -1,0 +1,156 @@
+#include "sim/judge/expectations.h"
+
+#include "sim/judge/checks.h"
+#include "sim/judge/durability.h"
+#include "sim/judge/pacelc.h"
+#include "sim/judge/residency.h"
+#include "sim/judge/rules/rules.h"
+#include "sim/measure/cut_off.h"
+#include "sim/measure/metric_name.h"
+#include "sim/run/script/review.h"
+
+#include <math.h>
+
+static struct run_expectation by_value(struct run_expectation row, double value) {
+    row.has_value = true;
+    row.value = value;
+    row.verdict = expectation_allows(row.expectation, value) ? VERDICT_HOLDS : VERDICT_VIOLATED;
+    return row;
+}
+
+/* The cores of nodes without service times are never busy, so their metrics are 0 whatever happens. */
+static bool lacks_inputs(const struct run *run, const char *name) {
+    const bool is_of_cores = metric_is(name, "queue.length.mean") || metric_is(name, "queue.number.mean") ||
+                             metric_is(name, "queue.utilisation");
+    double inputs;
+    return is_of_cores &&
+           measures_value(run->measures, metric_sibling(name, "queue.inputs").name,
+                          measures_find_window(run->measures, "all"), &inputs) &&
+           inputs == 0;
+}
+
+static struct run_expectation judge_metric(const struct run *run, struct run_expectation row) {
+    const struct expectation *limit = row.expectation;
+    struct window own;
+    struct interval interval;
+    const struct window *window = run_expectation_window(run, limit, &own, &interval);
+    const bool has_value =
+        window != nullptr && measures_value_for(run->measures, &limit->scope, limit->subject, window, &row.value);
+    if (limit->is_vacuous) {
+        return row_inconclusive(row, (struct reason){.code = REASON_TABLE_NEVER_CHANGES});
+    }
+    if (row.value == 0 && lacks_inputs(run, limit->subject)) {
+        return row_inconclusive(row, (struct reason){.code = REASON_NO_INPUTS});
+    }
+    if (has_value) {
+        return by_value(row, row.value);
+    }
+    const double failed =
+        window != nullptr ? measures_cut_off_for(run->measures, &limit->scope, limit->subject, window).failed_share : 0;
+    return failed > 0 ? row_endless(row, (struct reason){REASON_FAILURES_ARE_SLOWER, .figures = {failed}})
+                      : row_inconclusive(row, (struct reason){.code = REASON_NO_SAMPLES});
+}
+
+static struct run_expectation judge_fault(const struct run *run, struct run_expectation row) {
+    uint64_t touched = 0;
+    for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
+        const struct fault_occurrence *occurrence = cluster_occurrence(run->cluster, i);
+        const struct fault_config *fault = &run->scenario->faults[occurrence->fault];
+        if (text_is_same(fault->name, row.expectation->subject)) {
+            touched += fault_touched_total(fault, occurrence);
+        }
+    }
+    return by_value(row, (double)touched);
+}
+
+/* The check may have a row for each of several systems or workloads. It is violated if one of them is. One that had
+ * nothing to judge does not count as holding. */
+static struct run_expectation judge_check(const struct run *run, struct run_expectation row) {
+    const struct expectation *expectation = row.expectation;
+    const struct run_check *open = nullptr;
+    bool is_violated = false;
+    uint64_t looked_at = 0;
+    for (uint32_t i = 0; i < run->result->check_count; i++) {
+        const struct run_check *check = &run->result->checks[i];
+        if (run_check_is_for(check, expectation)) {
+            is_violated = is_violated || check->result.verdict == VERDICT_VIOLATED;
+            open = open == nullptr && check->result.verdict == VERDICT_INCONCLUSIVE ? check : open;
+            looked_at += check->result.looked_at;
+        }
+    }
+    if (!is_violated && open != nullptr) {
+        const bool had_chance = verdict_chances(&open->result) > 0;
+        return row_inconclusive(row,
+                                had_chance ? (struct reason){.code = REASON_NO_VERDICT} : run_check_reason(run, open));
+    }
+    if (!is_violated && looked_at == 0) {
+        return row_inconclusive(row, reason_without_chance(expectation->subject, expectation->about));
+    }
+    row.verdict = is_violated == expectation->is_violated ? VERDICT_HOLDS : VERDICT_VIOLATED;
+    return row;
+}
+
+/* A run that does not reach the state is not a failure, because another seed may reach it. */
+static struct run_expectation judge_sometimes(const struct run *run, struct run_expectation row) {
+    struct state_pair pair;
+    const char *at;
+    const struct states_reached reached = states_reached(run->states);
+    states_read(row.expectation->subject, &pair, &at);
+    row.weight = run->options.is_one_of_many ? WEIGHT_DEFERRED : WEIGHT_COUNTS;
+    return states_has(&reached, pair) ? row : row_inconclusive(row, (struct reason){.code = REASON_STATE_NOT_REACHED});
+}
+
+static struct run_expectation judge_lines(const struct run *run, struct run_expectation row) {
+    if (run->was_stopped) {
+        return row_inconclusive(row, (struct reason){.code = REASON_STOPPED});
+    }
+    [[gnu::cleanup(script_review_free)]] struct script_review review = script_review_of_run(run);
+    if (review.failure.text[0] != '\0') {
+        const char *failure = arena_text(world_state(run->world), review.failure.text);
+        return row_violated(row, (struct reason){REASON_QUOTED, .names = {failure}});
+    }
+    row.reason = (struct reason){REASON_LINES_MET, .figures = {review.expectation_count}};
+    return row;
+}
+
+static struct run_expectation judge_by_kind(const struct run *run, const struct expectation *expectation) {
+    const struct run_expectation row = {.expectation = expectation};
+    switch (expectation->kind) {
+    case EXPECT_CHECK:
+        return judge_check(run, row);
+    case EXPECT_METRIC:
+        return expectation_is_rto(expectation) || expectation_is_rpo(expectation) ? durability_judge(run, row)
+                                                                                  : judge_metric(run, row);
+    case EXPECT_PACELC:
+        return pacelc_judge_expectation(run, row);
+    case EXPECT_SOMETIMES:
+        return judge_sometimes(run, row);
+    case EXPECT_STAY:
+        return residency_judge(run, row);
+    case EXPECT_LINES:
+        return judge_lines(run, row);
+    default:
+        return judge_fault(run, row);
+    }
+}
+
+enum verdict expectation_verdict_in(const struct run *run, const struct expectation *expectation) {
+    return judge_by_kind(run, expectation).verdict;
+}
+
+void expectations_judge(struct run *run) {
+    const struct scenario *scenario = run->scenario;
+    struct run_result *result = run->result;
+    result->expectations =
+        arena_alloc(world_state(run->world), scenario->expectation_count * sizeof *result->expectations);
+    for (uint32_t i = 0; i < scenario->expectation_count; i++) {
+        const struct expectation *it = &scenario->expectations[i];
+        if (it->seed_last != 0) {
+            continue; /* it is about many seeds, so one run cannot judge it */
+        }
+        const struct run_expectation row =
+            it->needs_case ? (struct run_expectation){it, VERDICT_INCONCLUSIVE, .reason.code = REASON_NEEDS_CASE}
+                           : judge_by_kind(run, it);
+        result->expectations[result->expectation_count++] = rules_apply(run, RULES_OF_RUN, row);
+    }
+}

@@ -1,0 +1,174 @@
+/* Limits that the table of service judges too, because their metrics leave something out. The metrics of outages leave
+ * out each one that is shorter than "outage_after". The metric "availability" counts the time in which any request
+ * succeeds, so other requests and other regions can hide those that are not served. */
+#include "sim/judge/rules/rules.h"
+
+#include "sim/analysis/analysis.h"
+#include "sim/measure/metric_name.h"
+#include "sim/measure/time/interval.h"
+
+#include <assert.h>
+#include <math.h>
+
+/* The requests that the metric is about, as an index of a period's outages. */
+static int kind_of(const struct expectation *limit) {
+    const struct metric_name name = metric_name_of(limit->subject);
+    uint32_t operation = OP_READ;
+    metric_find(name.own, &operation);
+    const bool is_of_all = name.first == METRIC_OUTAGE || name.first == METRIC_AVAILABILITY;
+    return is_of_all ? OUTAGE_OF_ALL : (int)access_of((enum operation_kind)operation);
+}
+
+/* ---- Short outages ---- */
+
+bool outages_is_short_limit(const struct scenario *scenario, const struct expectation *limit) {
+    return limit->kind == EXPECT_METRIC && !limit->is_effect && limit->has_high &&
+           limit->high < (double)scenario->outage_after / 1e9 &&
+           metric_ends_with(limit->subject, METRIC_OUTAGE, METRIC_TOTAL | METRIC_LONGEST);
+}
+
+/* The part of an outage that lies in the window. */
+static double length_within(const struct outage *outage, const struct window *window) {
+    double length_s = 0;
+    for (const struct interval *it = window->intervals; it < window->intervals + window->count; it++) {
+        const double from_s = fmax(outage->from_s, (double)it->from / 1e9);
+        const double until_s = fmin(outage->from_s + outage->length_s, (double)it->until / 1e9);
+        length_s += fmax(until_s - from_s, 0);
+    }
+    return length_s;
+}
+
+/* As in the metric, an outage lasts while any kind of request has one. */
+static struct outage join_outages(const struct period_cells *cells, struct outage outage) {
+    for (const struct outage *other = cells->outages; other < cells->outages + ACCESS_COUNT; other++) {
+        const double until_s = outage.from_s + outage.length_s, other_until_s = other->from_s + other->length_s;
+        if (other->length_s > 0 && other->from_s <= until_s && outage.from_s <= other_until_s) {
+            outage.from_s = fmin(outage.from_s, other->from_s);
+            outage.length_s = fmax(until_s, other_until_s) - outage.from_s;
+        }
+    }
+    return outage;
+}
+
+static double measure_outages(const struct run *run, const struct expectation *limit) {
+    const struct run_cells *cells = &run->analysis->cells;
+    struct window own;
+    struct interval interval;
+    const struct window *window = run_expectation_window(run, limit, &own, &interval);
+    assert(window != nullptr); /* the limit holds by its metric */
+    const int kind = kind_of(limit);
+    const bool is_total = metric_name_of(limit->subject).last == METRIC_TOTAL;
+    double value_s = 0;
+    for (const struct period_cells *it = cells->periods; it < cells->periods + cells->period_count; it++) {
+        double length_s = length_within(&it->outages[kind], window);
+        for (int access = 0; access < ACCESS_COUNT && kind == OUTAGE_OF_ALL; access++) {
+            const struct outage joined = join_outages(it, it->outages[access]);
+            length_s = fmax(length_s, length_within(&joined, window));
+        }
+        value_s = is_total ? value_s + length_s : fmax(value_s, length_s);
+    }
+    return value_s;
+}
+
+struct run_expectation outages_bound_short(const struct run *run, struct run_expectation row) {
+    const struct expectation *limit = row.expectation;
+    if (row.verdict != VERDICT_HOLDS || !outages_is_short_limit(run->scenario, limit)) {
+        return row;
+    }
+    const double floor_s = (double)run->scenario->outage_after / 1e9;
+    if (metric_has_owner(limit->subject) && run->scenario->workload_count > 1) {
+        row.has_value = false;
+        return row_inconclusive(row, (struct reason){REASON_SHORT_OUTAGES_POOLED, .figures = {floor_s}});
+    }
+    row.value = fmax(row.value, measure_outages(run, limit));
+    return row.value > limit->high ? row_violated(row, (struct reason){REASON_SHORT_OUTAGE, .figures = {floor_s}})
+                                   : row;
+}
+
+/* ---- Availability by time ---- */
+
+bool outages_limits_time(const struct expectation *limit) {
+    return limit->kind == EXPECT_METRIC && !limit->is_effect && limit->has_low &&
+           metric_is(limit->subject, "availability");
+}
+
+static double share_of_window(const struct window *window, struct interval time) {
+    const sim_time shared = window_length_within(window, time);
+    return shared > 0 ? (double)shared / (double)window_length(window) : 0;
+}
+
+double outages_served_share(const struct run *run, const struct expectation *limit, uint32_t column) {
+    const struct run_cells *cells = &run->analysis->cells;
+    struct window own;
+    struct interval interval;
+    const struct window *window = run_expectation_window(run, limit, &own, &interval);
+    const int kind = kind_of(limit);
+    double served = 1;
+    for (uint32_t i = NORMAL_PERIOD + 1; i < cells->period_count; i++) {
+        const struct period_cells *period = &cells->periods[i];
+        bool is_cut_off = false;
+        for (int access = 0; access < ACCESS_COUNT; access++) {
+            is_cut_off |= (kind == OUTAGE_OF_ALL || access == kind) && period->cells[column][access].is_cut_off;
+        }
+        if (is_cut_off) {
+            const struct cell cell = cells_sum(period, 1u << column, kind);
+            served -= share_of_window(window, period->time) * cell_failed_share(&cell);
+        }
+    }
+    return served;
+}
+
+/* Whether the limit is about clients in this column. */
+static bool counts_column(const struct run *run, const struct expectation *limit, uint32_t column) {
+    const struct scenario *scenario = run->scenario;
+    for (const struct workload_config *it = scenario->workloads; it < scenario->workloads + scenario->workload_count;
+         it++) {
+        const bool is_named = !metric_has_owner(limit->subject) || metric_is_owned_by(limit->subject, it->name) ||
+                              metric_is_owned_by(limit->subject, scenario->systems[it->target].name);
+        for (uint32_t i = 0; is_named && it->client_regions != nullptr && i < it->clients; i++) {
+            if (choice_region_index(&run->analysis->setting, scenario, it->client_regions[i]) == column) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+struct run_expectation outages_bound_regions(const struct run *run, struct run_expectation row) {
+    const struct choice_setting *setting = &run->analysis->setting;
+    const struct expectation *limit = row.expectation;
+    if (row.verdict != VERDICT_HOLDS || !outages_limits_time(limit) || setting->region_count <= 1) {
+        return row;
+    }
+    for (uint32_t column = 0; column < setting->region_count; column++) {
+        const struct cell normal = cells_sum(&run->analysis->cells.periods[NORMAL_PERIOD], 1u << column, OUTAGE_OF_ALL);
+        double served = outages_served_share(run, limit, column);
+        if (cell_failed_share(&normal) >= NOT_SERVED_SHARE) {
+            served = fmin(served, 1 - cell_failed_share(&normal));
+        }
+        if (served < limit->low && counts_column(run, limit, column)) {
+            const char *noun =
+                setting->nouns[setting->nouns[ACCESS_WRITE].text[0] != '\0' ? ACCESS_WRITE : ACCESS_READ].text;
+            return row_inconclusive(row, (struct reason){REASON_REGION_UNSERVED, .figures = {fmax(served, 0)},
+                                                         .names = {setting->regions[column].place.text, noun}});
+        }
+    }
+    return row;
+}
+
+/* No time is an outage while some requests succeed, however many of the others fail. */
+struct run_expectation outages_bound_failures(const struct run *run, struct run_expectation row) {
+    const struct expectation *limit = row.expectation;
+    struct window own;
+    struct interval interval;
+    double nines;
+    if (row.verdict != VERDICT_HOLDS || !row.has_value || !outages_limits_time(limit) ||
+        !measures_value(run->measures, metric_sibling(limit->subject, "nines").name,
+                        run_expectation_window(run, limit, &own, &interval), &nines)) {
+        return row;
+    }
+    const double served = 1 - pow(10, -nines);
+    const bool hides_failures = served < limit->low && served < row.value - MANY_FAILURES;
+    return hides_failures ? row_inconclusive(row, (struct reason){REASON_SOME_REQUESTS_FAIL, .figures = {1 - served}})
+                          : row;
+}

@@ -1,0 +1,28 @@
+/* What a claim assumes, apart from its model's parameters and the kinds of faults that it bears. */
+#ifndef SIM_RUN_CHECKS_ASSUMPTIONS_H
+#define SIM_RUN_CHECKS_ASSUMPTIONS_H
+
+#include "sim/check/checks.h"
+#include "sim/run/run.h"
+
+enum assumption {
+    ASSUMES_NOTHING,
+    ASSUMES_CLOCKS,       /* they drift no more than the model allows */
+    ASSUMES_DISKS,        /* they acknowledge only what is durable, or no fault cuts the power */
+    ASSUMES_DEPENDENCIES, /* the systems that it uses lose no data, and return no old data */
+    ASSUMES_CLIENTS       /* their way to acknowledge or retry cannot break the check */
+};
+
+/* The first one that the scenario breaks; ASSUMES_NOTHING: none. */
+enum assumption assumption_broken_by(const struct scenario *scenario, const struct check *check, uint32_t system);
+bool assumption_of_dependencies_is_broken(const struct scenario *scenario, uint32_t system);
+bool assumption_of_clients_is_broken(const struct scenario *scenario, const struct check *check);
+
+/* Replicas cannot converge if a round trip outlasts the election timeout. */
+bool assumption_of_replies_is_broken(const struct scenario *scenario, const char *check, uint32_t system);
+
+/* Whether, by that time, a loss of power has taken writes that the system's disks had acknowledged. No invariant of a
+ * log survives that. */
+bool run_has_lost_log(const struct run *run, uint32_t system, sim_time until);
+
+#endif
