@@ -23,9 +23,9 @@ subdir('analysis')
 subdir('judge')
 subdir('evaluate')
 subdir('host')
-subdir('trace')
 subdir('diagnose')
 subdir('report')
+subdir('trace')
 learning = []
 if has_extensions
   subdir('ext/learn')

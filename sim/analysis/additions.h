@@ -6,8 +6,6 @@
 #include "sim/base/extensions.h"
 #include "sim/run/run.h"
 
-struct findings;
-
 typedef void message_visitor(void *context, uint32_t table, struct interval waited, bool is_dropped);
 
 struct account_addition {
@@ -17,8 +15,8 @@ struct account_addition {
     void (*each_message)(const struct run *run, message_visitor *visit, void *context);
     /* Whether the system holds only copies, which readers fetch elsewhere if they are missing. */
     bool (*is_cache)(const struct run *run, uint32_t system);
-    /* Adds a finding for each table that lacks acknowledged changes. */
-    void (*add_lost_changes)(const struct run *run, struct findings *findings);
+    /* The acknowledged changes that a table lacks; 0 for a topic and for a cache. */
+    double (*count_lost_changes)(const struct run *run, uint32_t table);
 };
 extern const struct account_addition *const account_additions[];
 

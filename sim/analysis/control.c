@@ -60,7 +60,7 @@ void control_free(struct control *control) {
 
 struct backlog_trouble control_compare_backlogs(const struct control *control, const struct run *run,
                                                 const struct backlogs *own, struct backlog_growth growth) {
-    const bool grows = growth.words.text[0] != '\0';
+    const bool grows = growth.per_second > 0;
     const enum backlog_trend in_control = backlog_trend_find(run, true, control->backlogs, &control->growth);
     if (in_control != BACKLOG_SETTLES) {
         const double usual = backlogs_last_level(control->backlogs, &control->growth);

@@ -1,10 +1,12 @@
 #include "sim/analysis/design_facts.h"
 
-#include "sim/analysis/service/setting.h"
 #include "sim/analysis/weak_reads.h"
 #include "sim/machine/family.h"
 #include "sim/run/checks/claimed.h"
+#include "sim/run/setting.h"
 #include "sim/scenario/model_traits.h"
+#include "sim/scenario/product/like.h"
+#include "sim/scenario/product/product_name.h"
 
 #include <string.h>
 
@@ -62,7 +64,8 @@ uint32_t first_leader_of(const struct system_config *system) {
         return (has_rule ? (uint32_t)system->model->quorum_rule(system->params, system->nodes).voters : system->nodes) -
                1;
     }
-    return text_has_word("leader vr", family_of_model(system->model->name)) ? 0 : UINT32_MAX;
+    const char *family = family_of_model(system->model->name);
+    return text_is_same(family, "leader") || text_is_same(family, "vr") ? 0 : UINT32_MAX;
 }
 
 /* Flexible Paxos: the two quorums must overlap, so a small one for writes means a large one for elections. */
@@ -101,7 +104,7 @@ bool orders_by_clocks(const struct system_config *system) {
                         "timestamps=client|coordinator");
 }
 
-static bool claims_fresh_reads(const struct scenario *scenario) {
+bool system_claims_fresh_reads(const struct scenario *scenario) {
     return claimed_holds(scenario, "linearizable") || quorums_always_overlap(scenario);
 }
 
@@ -111,7 +114,7 @@ bool freshness_needs_clocks(const struct scenario *scenario, const struct system
         has_leases |=
             system->uses[i].system != UINT32_MAX && reads_under_lease(&scenario->systems[system->uses[i].system]);
     }
-    return (has_leases || orders_by_clocks(system)) && claims_fresh_reads(scenario);
+    return (has_leases || orders_by_clocks(system)) && system_claims_fresh_reads(scenario);
 }
 
 /* A store of quorums claims that sessions read their own writes only if every read meets every write. */
@@ -127,24 +130,25 @@ bool quorums_always_overlap(const struct scenario *scenario) {
     return claimed_holds(scenario, "read-your-writes");
 }
 
-struct phrase stale_reason_of(const struct scenario *scenario) {
-    const struct system_config *system = &scenario->systems[scenario->workloads[0].target];
-    const struct traits traits = {.model = system->model, .params = system->params};
-    if (weak_reads_are_allowed(scenario, system)) {
-        const bool has_quorums = traits_parameter(system->model, "r") != NULL;
-        return phrase_of("%s; fewer keys or more jitter may show it",
-                         has_quorums ? "r + w ≤ n" : "a replica answers alone");
+sim_time system_time_parameter(const struct system_config *system, const char *name) {
+    for (const struct parameter *it = system->model->parameters; it != NULL && it->name != NULL; it++) {
+        if (strcmp(it->name, name) == 0 && (it->type == PARAM_DURATION || it->type == PARAM_DURATION_RANGE)) {
+            return *(const sim_time *)(const void *)((const char *)system->params + it->offset);
+        }
     }
-    if (traits_apply(&traits, "fanout=push|hybrid|rates")) {
-        return phrase_of("a post is pushed after it is acknowledged");
+    return 0;
+}
+
+const struct product *system_product(const struct scenario *scenario, const struct system_config *system, char *name) {
+    if (strstr(scenario->designs.written, "\"like\"") == nullptr) {
+        return nullptr;
     }
-    if (claims_fresh_reads(scenario)) {
-        return phrase_of("the guarantee does not cover these clocks, disks or dependencies");
+    cJSON *written = cJSON_Parse(scenario->designs.written);
+    const cJSON *item = json_get(json_get(written, "systems"), system->name);
+    const struct product *product = like_product(item);
+    if (product != nullptr && name != nullptr) {
+        product_name(json_get(item, "like")->valuestring, name);
     }
-    struct scenario calm = *scenario;
-    calm.fault_count = 0;
-    if (claims_fresh_reads(&calm)) {
-        return phrase_of("the guarantee does not cover the scenario's faults");
-    }
-    return phrase_of("these settings do not guarantee fresh reads (see spacelike explain %s)", system->model->name);
+    cJSON_Delete(written);
+    return product;
 }

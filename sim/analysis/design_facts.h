@@ -2,7 +2,7 @@
 #ifndef SIM_ANALYSIS_DESIGN_FACTS_H
 #define SIM_ANALYSIS_DESIGN_FACTS_H
 
-#include "sim/run/words/phrase.h"
+#include "sim/scenario/product/product.h"
 #include "sim/scenario/scenario.h"
 
 uint32_t placed_leader(const struct system_config *system); /* its index; UINT32_MAX: the settings prefer no node */
@@ -24,6 +24,14 @@ bool needs_known_rates(const struct system_config *system); /* it takes its user
 bool quorums_always_overlap(const struct scenario *scenario); /* then no read is stale, linearizable or not */
 /* Whether it claims fresh reads, but only with accurate clocks. */
 bool freshness_needs_clocks(const struct scenario *scenario, const struct system_config *system);
-struct phrase stale_reason_of(const struct scenario *scenario); /* why the first workload's reads can be stale */
+
+/* A parameter of the system's model that is a time; 0: it has none of this name. */
+sim_time system_time_parameter(const struct system_config *system, const char *name);
+
+/* The product that the system is written to be like; nullptr: none. `name` gets its name, in PRODUCT_NAME_BYTES, and
+ * may be nullptr. */
+const struct product *system_product(const struct scenario *scenario, const struct system_config *system, char *name);
+
+bool system_claims_fresh_reads(const struct scenario *scenario);
 
 #endif

@@ -3,6 +3,7 @@
 #include "sim/analysis/requests.h"
 #include "sim/load/judged.h"
 #include "sim/machine/fault/fault_kind.h"
+#include "sim/scenario/model_traits.h"
 #include "sim/scenario/product/like.h"
 #include "sim/scenario/product/product_setting.h"
 
@@ -257,7 +258,8 @@ static uint32_t conditions_of_sizes(const struct scenario *scenario, uint32_t in
     return met;
 }
 
-uint32_t gaps_conditions_met(const struct run *run, uint32_t system, const struct product *product, const cJSON *item) {
+static uint32_t all_conditions(const struct run *run, uint32_t system, const struct product *product,
+                               const cJSON *item) {
     const uint32_t met = conditions_met(run, system);
     const bool has_failed = (met & (GAP_DOWN | GAP_CUT)) != 0;
     const struct traits written = {.model = run->scenario->systems[system].model, .given = json_get(item, "params")};
@@ -265,12 +267,13 @@ uint32_t gaps_conditions_met(const struct run *run, uint32_t system, const struc
     return met | of_replicas | conditions_of_sizes(run->scenario, system, product, has_failed);
 }
 
-bool gaps_is_met(const struct product_gap *gap, uint32_t met, const struct traits *traits) {
+static bool is_met(const struct product_gap *gap, uint32_t met, const struct traits *traits) {
     return (gap->conditions & met) != 0 && traits_apply(traits, gap->when);
 }
 
-const cJSON *gaps_find_translation(const cJSON *entries, const char *system, const struct product *product,
-                                   const struct product_setting *row) {
+/* The system's translation of this row's setting; nullptr: the scenario does not state it. */
+static const cJSON *find_translation(const cJSON *entries, const char *system, const struct product *product,
+                                     const struct product_setting *row) {
     for (const cJSON *it = entries != NULL ? entries->child : NULL; it != NULL; it = it->next) {
         struct named_setting setting;
         if (text_is_same(json_get(it, "system")->valuestring, system) &&
@@ -281,6 +284,89 @@ const cJSON *gaps_find_translation(const cJSON *entries, const char *system, con
     return NULL;
 }
 
+static bool is_set_by_parameter(const struct product_rule *rule, const cJSON *params) {
+    for (const cJSON *it = params != NULL ? params->child : NULL; it != NULL; it = it->next) {
+        if (formula_assigns(rule->formula, it->string)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+struct visit {
+    void (*visit)(void *context, struct met_gap met);
+    void *context;
+    const char *like;
+    uint32_t count;
+};
+
+static void tell(struct visit *visit, struct met_gap met) {
+    met.like = visit->like;
+    visit->count++;
+    if (visit->visit != nullptr) {
+        visit->visit(visit->context, met);
+    }
+}
+
+static void visit_rough_settings(struct visit *visit, const struct scenario *scenario, const char *system,
+                                 const struct product *product, uint32_t met) {
+    cJSON *written = cJSON_Parse(scenario->designs.written);
+    const cJSON *params = json_get(json_get(json_get(written, "systems"), system), "params");
+    for (const struct product_setting *row = product->settings; row->name != nullptr; row++) {
+        if (row->rule == nullptr || !row->rule->is_rough) {
+            continue;
+        }
+        const cJSON *stated = find_translation(json_get(written, "translations"), system, product, row);
+        const bool matters = (row->rule->matters & met) != 0 && !is_set_by_parameter(row->rule, params);
+        if (stated != nullptr ? cJSON_IsTrue(json_get(stated, "approximate")) : matters) {
+            tell(visit, (struct met_gap){.setting = row});
+        }
+    }
+    cJSON_Delete(written);
+}
+
+static void visit_product(struct visit *visit, const struct run *run, uint32_t index, const struct product *product,
+                          uint32_t met) {
+    const struct system_config *system = &run->scenario->systems[index];
+    const struct traits traits = {.model = system->model, .params = system->params, .copies = system->nodes};
+    visit_rough_settings(visit, run->scenario, system->name, product, met);
+    for (const struct product_gap *gap = product->not_modelled; gap != nullptr && gap->text != nullptr; gap++) {
+        if (is_met(gap, met, &traits)) {
+            tell(visit, (struct met_gap){.gap = gap});
+        }
+    }
+    const struct product_operations *operations = product_operations_of(product);
+    for (uint32_t kind = 0; operations != nullptr && kind < PRODUCT_OPERATION_COUNT; kind++) {
+        const struct product_cell *cell = &operations->cells[kind];
+        for (uint32_t i = 0; i < product_cell_count(cell); i++) {
+            if (is_met(&cell->differences[i].gap, met, &traits)) {
+                tell(visit, (struct met_gap){.difference = &cell->differences[i]});
+            }
+        }
+    }
+}
+
+static bool has_products(const struct scenario *scenario) {
+    return scenario->resolved != nullptr && strstr(scenario->resolved, "\"like\"") != nullptr;
+}
+
+uint32_t gaps_visit_met(const struct run *run, uint32_t system, void (*visit)(void *context, struct met_gap met),
+                        void *context) {
+    if (!has_products(run->scenario)) {
+        return 0;
+    }
+    struct visit visiting = {.visit = visit, .context = context};
+    cJSON *root = cJSON_Parse(run->scenario->resolved);
+    const cJSON *item = json_get(json_get(root, "systems"), run->scenario->systems[system].name);
+    const struct product *product = like_product(item);
+    if (product != nullptr) {
+        visiting.like = json_get(item, "like")->valuestring;
+        visit_product(&visiting, run, system, product, all_conditions(run, system, product, item));
+    }
+    cJSON_Delete(root);
+    return visiting.count;
+}
+
 static bool is_closed(const struct scenario *scenario, const char *system, const struct product *product,
                       const struct product_harm *harm) {
     struct named_setting setting;
@@ -289,7 +375,7 @@ static bool is_closed(const struct scenario *scenario, const char *system, const
         return false;
     }
     cJSON *written = cJSON_Parse(scenario->designs.written);
-    const cJSON *stated = gaps_find_translation(json_get(written, "translations"), system, product, setting.usual);
+    const cJSON *stated = find_translation(json_get(written, "translations"), system, product, setting.usual);
     const bool is_on = stated != NULL && !product_value_is_off(json_get(stated, "value"));
     cJSON_Delete(written);
     return is_on;
@@ -302,7 +388,7 @@ static uint32_t add_open(const struct run *run, uint32_t index, const struct pro
     uint32_t met = GAP_ALWAYS | gaps_conditions_of_faults(run, system);
     met |= conditions_of_sizes(run->scenario, index, product, (met & (GAP_DOWN | GAP_CUT)) != 0);
     for (const struct product_harm *harm = product->harms; harm->gap.text != nullptr; harm++) {
-        if (gaps_is_met(&harm->gap, met, &traits) && !is_closed(run->scenario, system->name, product, harm)) {
+        if (is_met(&harm->gap, met, &traits) && !is_closed(run->scenario, system->name, product, harm)) {
             *gaps = arena_array_reserve(world_state(run->world), *gaps, count, capacity, sizeof **gaps);
             (*gaps)[count++] = (struct open_gap){system, harm};
         }
@@ -313,7 +399,7 @@ static uint32_t add_open(const struct run *run, uint32_t index, const struct pro
 const struct open_gap *gaps_list_open(const struct run *run) {
     static const struct open_gap none = {};
     const struct scenario *scenario = run->scenario;
-    if (scenario->resolved == nullptr || strstr(scenario->resolved, "\"like\"") == nullptr) {
+    if (!has_products(scenario)) {
         return &none;
     }
     struct open_gap *gaps = nullptr;

@@ -3,18 +3,20 @@
 #ifndef SIM_ANALYSIS_PRODUCT_GAPS_H
 #define SIM_ANALYSIS_PRODUCT_GAPS_H
 
-#include "sim/format/json.h"
 #include "sim/run/run.h"
-#include "sim/scenario/model_traits.h"
 #include "sim/scenario/product/product.h"
+#include "sim/scenario/product/product_operations.h"
 
-/* The GAP_ conditions that the system meets in this run. `item` is the system in the resolved scenario. */
-uint32_t gaps_conditions_met(const struct run *run, uint32_t system, const struct product *product, const cJSON *item);
-bool gaps_is_met(const struct product_gap *gap, uint32_t conditions, const struct traits *traits);
-
-/* The system's translation of this row's setting; nullptr: the scenario does not state it. */
-const cJSON *gaps_find_translation(const cJSON *entries, const char *system, const struct product *product,
-                                   const struct product_setting *row);
+/* One of the three pointers is set. They last as long as the visit. */
+struct met_gap {
+    const char *like;                            /* the product, as the scenario names it */
+    const struct product_setting *setting;       /* that its model has only roughly */
+    const struct product_gap *gap;               /* that it lacks */
+    const struct product_difference *difference; /* in an operation */
+};
+/* Returns how many gaps the system meets in this run. `visit` may be nullptr. */
+uint32_t gaps_visit_met(const struct run *run, uint32_t system, void (*visit)(void *context, struct met_gap met),
+                        void *context);
 
 /* A harm whose conditions the run meets, and that no setting closes. */
 struct open_gap {

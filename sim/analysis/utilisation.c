@@ -110,7 +110,7 @@ static void look(struct fullness_watch *watch) {
     for (node_id node = 0; node < cluster_node_count(cluster); node++) {
         const struct system_config *system = system_of(watch, node);
         watch->node = node;
-        note(watch, RESOURCE_PORT, "outgoing bandwidth", 0, cluster_is_port_sending(cluster, node));
+        note(watch, RESOURCE_PORT, "outgoing", 0, cluster_is_port_sending(cluster, node));
         for (uint32_t i = 0; i < system->use_count; i++) {
             const struct use_config *use = &system->uses[i];
             if (use->policy != NULL && use->policy->pool > 0) {
@@ -174,9 +174,9 @@ static void read_counters(struct fullness_watch *watch, double factor) {
                 (double)cluster_core_work(watch->cluster, node, CORE_WORK_LOG) * factor;
         }
         meter_of(watch, RESOURCE_DISK, "disk", 0)->share += (double)disk.transfers * factor;
-        meter_of(watch, RESOURCE_PORT, "incoming bandwidth", 0)->share +=
+        meter_of(watch, RESOURCE_PORT, "incoming", 0)->share +=
             (double)cluster_port_receive_time(watch->cluster, node) * factor;
-        meter_of(watch, RESOURCE_SYNCS, "disk syncs", 0)->share += (double)disk.syncs * factor;
+        meter_of(watch, RESOURCE_SYNCS, "syncs", 0)->share += (double)disk.syncs * factor;
     }
 }
 
@@ -192,26 +192,33 @@ const struct resource *fullness_find(const struct fullness *fullness, const stru
     return NULL;
 }
 
-static struct phrase end_name(const struct fullness_watch *watch, node_id end) {
-    if (end < cluster_node_count(watch->cluster)) {
-        return names_node(watch->scenario, end);
-    }
-    return phrase_of("%s", cluster_name(watch->cluster, end));
+static struct resource_end end_of(const char *key, const char *name) {
+    struct resource_end end;
+    snprintf(end.key, sizeof end.key, "%s", key);
+    snprintf(end.name, sizeof end.name, "%.*s", RESOURCE_NAME_BYTES - 1, name);
+    return end;
 }
 
-static void name_link(const struct fullness_watch *watch, const struct link_usage *link, struct resource *resource) {
+static struct resource_end end_at(const struct fullness_watch *watch, node_id end) {
+    const char *key = cluster_name(watch->cluster, end);
+    return end < cluster_node_count(watch->cluster) ? end_of(key, names_node(watch->scenario, end).text)
+                                                    : end_of(key, key);
+}
+
+static void find_ends(const struct fullness_watch *watch, const struct meter *meter, struct resource *resource) {
     const struct network_config *network = &watch->scenario->network;
-    if (link->shared != NULL) {
+    const struct link_usage *link = &meter->link;
+    if (meter->kind != RESOURCE_LINK) {
+        const char *system = system_of(watch, meter->node)->name;
+        resource->ends[0] = meter->number > 0 ? end_of(system, system) : end_at(watch, meter->node);
+    } else if (link->shared != nullptr) {
         const uint32_t from = link->shared->from.index, to = link->shared->to.index;
-        snprintf(resource->where, sizeof resource->where, "%s to %s", network->regions[from], network->regions[to]);
-        snprintf(resource->where_name, sizeof resource->where_name, "%s to %s", region_place(network, from),
-                 region_place(network, to));
-        return;
+        resource->ends[0] = end_of(network->regions[from], region_place(network, from));
+        resource->ends[1] = end_of(network->regions[to], region_place(network, to));
+    } else {
+        resource->ends[0] = end_at(watch, link->from);
+        resource->ends[1] = end_at(watch, link->to);
     }
-    snprintf(resource->where, sizeof resource->where, "%s to %s", cluster_name(watch->cluster, link->from),
-             cluster_name(watch->cluster, link->to));
-    snprintf(resource->where_name, sizeof resource->where_name, "%.60s to %.60s", end_name(watch, link->from).text,
-             end_name(watch, link->to).text);
 }
 
 static void keep_fullest(struct fullness *fullness, const struct fullness_watch *watch, const struct meter *meter) {
@@ -220,14 +227,9 @@ static void keep_fullest(struct fullness *fullness, const struct fullness_watch 
                                 .node = meter->node,
                                 .number = meter->number,
                                 .share = meter->share < 1 ? meter->share : 1};
-    snprintf(resource.name, sizeof resource.name, "%s%s", meter->kind == RESOURCE_POOL ? "pool for " : "", meter->name);
-    snprintf(resource.where, sizeof resource.where, "%s",
-             meter->number > 0 ? system_of(watch, meter->node)->name : cluster_name(watch->cluster, meter->node));
-    snprintf(resource.where_name, sizeof resource.where_name, "%.*s", RESOURCE_NAME_BYTES - 1,
-             meter->number > 0 ? resource.where : names_node(watch->scenario, meter->node).text);
-    if (meter->kind == RESOURCE_LINK) {
-        name_link(watch, &meter->link, &resource);
-    }
+    snprintf(resource.name, sizeof resource.name, "%s%s", meter->kind == RESOURCE_POOL ? USAGE_POOL_PREFIX : "",
+             meter->name);
+    find_ends(watch, meter, &resource);
     const struct resource *known = fullness_find(fullness, &resource);
     if (known == NULL) {
         fullness->resources = memory_grow(fullness->resources, fullness->count, sizeof *fullness->resources);
@@ -399,32 +401,4 @@ void fullness_free(struct fullness *fullness) {
     free(fullness->resources);
     free(fullness->rates);
     *fullness = (struct fullness){0};
-}
-
-void resource_words(const struct resource *resource, struct text *out) {
-    text_add(out, "%s", resource->name);
-    if (resource->number > 0) {
-        text_add(out, " %u", resource->number);
-    }
-    const char *joint = strstr(resource->name, " for ") != NULL ? "at" : "of";
-    text_add(out, " %s %s", resource->kind == RESOURCE_LINK ? "from" : joint, resource->where_name);
-}
-
-void summary_add_fullness(const struct run *run, const struct fullness *fullness, struct json_writer *json) {
-    if (fullness->count == 0 || run->scenario->design == NULL) {
-        return;
-    }
-    json_begin_array_lines(json, "resources");
-    for (uint32_t i = 0; i < fullness->count; i++) {
-        const struct resource *resource = &fullness->resources[i];
-        struct text name = {0};
-        resource_words(resource, &name);
-        json_begin_object(json, NULL);
-        json_put_string(json, "name", name.bytes);
-        json_put_string(json, "system", run->scenario->systems[resource->system].name);
-        json_put_number(json, "share", resource->share);
-        json_end(json);
-        text_free(&name);
-    }
-    json_end(json);
 }

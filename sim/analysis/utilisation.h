@@ -5,7 +5,6 @@
 #ifndef SIM_ANALYSIS_UTILISATION_H
 #define SIM_ANALYSIS_UTILISATION_H
 
-#include "sim/format/json_write.h"
 #include "sim/machine/work.h"
 #include "sim/run/run.h"
 
@@ -28,11 +27,13 @@ struct resource {
     enum resource_kind kind;
     uint32_t system;
     node_id node;
-    char name[RESOURCE_NAME_BYTES];       /* "cores", "pool for db", "partition" */
-    char where[RESOURCE_NAME_BYTES];      /* "api/2"; the system, if it has a number; "us-east-1 to eu-west-1" */
-    char where_name[RESOURCE_NAME_BYTES]; /* the same for readers: "Oregon 1" */
-    uint32_t number;                      /* of a partition, from 1; 0: none */
-    double share;                         /* from 0 to 1 */
+    char name[RESOURCE_NAME_BYTES]; /* "cores", "pool for db", "partition"; of a port, its direction */
+    struct resource_end {
+        char key[RESOURCE_NAME_BYTES];  /* "api/2"; the system, if it has a number; a region */
+        char name[RESOURCE_NAME_BYTES]; /* the same for readers: "Oregon 1" */
+    } ends[2];                          /* only a link has the second */
+    uint32_t number;                    /* of a partition, from 1; 0: none */
+    double share;                       /* from 0 to 1 */
 };
 
 struct fullness {
@@ -67,10 +68,5 @@ const struct resource *fullness_find(const struct fullness *fullness, const stru
 
 /* Whether a resource also fills up while it waits for `other`: threads for cores, or a partition for threads. */
 bool resource_may_wait_for(const struct resource *resource, const struct resource *other);
-
-void resource_words(const struct resource *resource, struct text *out); /* "cores of db/1", "partition 3 of kafka" */
-
-void summary_add_fullness(const struct run *run, const struct fullness *fullness,
-                          struct json_writer *json); /* "resources" */
 
 #endif

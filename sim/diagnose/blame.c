@@ -1,8 +1,8 @@
 #include "sim/diagnose/blame.h"
 
+#include "sim/analysis/faults.h"
 #include "sim/analysis/requests.h"
 #include "sim/base/memory.h"
-#include "sim/report/goals.h"
 #include "sim/scenario/derive.h"
 
 #include <assert.h>
@@ -10,18 +10,18 @@
 #include <stdlib.h>
 
 /* Something that went wrong: its amount in the run, and a RERUN_SCENARIO that measures it in another. */
-struct symptom {
+struct symptom_test {
     double amount;
     struct rerun rerun;
 };
 
-static bool appears_in(const struct run *run, const struct scenario *scenario, struct symptom symptom) {
+static bool appears_in(const struct run *run, const struct scenario *scenario, struct symptom_test symptom) {
     double amount = 0;
     symptom.rerun.scenario = scenario;
     return run_again(run, &symptom.rerun, &amount) == RERUN_RAN && amount > 0;
 }
 
-static enum blame try_without(const struct run *run, uint32_t fault, struct symptom symptom, double *remaining) {
+static enum blame try_without(const struct run *run, uint32_t fault, struct symptom_test symptom, double *remaining) {
     struct scenario *without = derive_without_fault(run->scenario, fault);
     symptom.rerun.scenario = without;
     const enum blame blame = blame_test(run, symptom.rerun, symptom.amount, remaining);
@@ -30,7 +30,7 @@ static enum blame try_without(const struct run *run, uint32_t fault, struct symp
 }
 
 /* That a fault is needed does not make it enough. So "when" needs a run that has only the named faults. */
-static struct occasion confirm(const struct run *run, struct occasion occasion, struct symptom symptom) {
+static struct occasion confirm(const struct run *run, struct occasion occasion, struct symptom_test symptom) {
     const struct scenario *scenario = run->scenario;
     if (occasion.fault == NULL || occasion.is_unproven || scenario->fault_count == 1u + (occasion.also != NULL)) {
         return occasion;
@@ -90,7 +90,7 @@ struct occasion blame_goal(const struct run *run, const struct fault_occurrence 
     }
     /* Some metrics are only counted if an expectation names them. */
     const struct expectation counted = {.kind = EXPECT_METRIC, .subject = goal->subject, .scope = goal->scope};
-    const struct symptom symptom = {
+    const struct symptom_test symptom = {
         excess_in(run, goal, missed.period),
         {RERUN_SCENARIO, .only = &counted, .needs_operations = true, .read = read_miss, .context = &missed}};
     double remaining = 0;
@@ -131,7 +131,7 @@ static const struct fault_occurrence *next_suspect(const struct run *run, const 
     return NULL;
 }
 
-static bool is_violated_without_faults(const struct run *run, struct symptom symptom) {
+static bool is_violated_without_faults(const struct run *run, struct symptom_test symptom) {
     struct scenario *calm = derive_without_faults(run->scenario);
     const bool is_violated = appears_in(run, calm, symptom);
     scenario_free(calm);
@@ -141,7 +141,7 @@ static bool is_violated_without_faults(const struct run *run, struct symptom sym
 struct occasion blame_check(const struct run *run, const struct run_check *check,
                             const struct fault_occurrence *likeliest, bool *needs_no_fault) {
     const struct expectation expectation = expectation_of(run->scenario, check);
-    const struct symptom symptom = {1, {RERUN_SCENARIO, .only = &expectation, .read = read_violation}};
+    const struct symptom_test symptom = {1, {RERUN_SCENARIO, .only = &expectation, .read = read_violation}};
     bool *is_tried = memory_new(run->scenario->fault_count, sizeof *is_tried);
     struct occasion found = occasion_of_fault(NULL);
     bool is_proven = false;

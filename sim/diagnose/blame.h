@@ -4,8 +4,8 @@
 #define SIM_DIAGNOSE_BLAME_H
 
 #include "sim/analysis/blame.h"
+#include "sim/diagnose/suspected_cause.h"
 #include "sim/judge/result.h"
-#include "sim/report/causes/suspected_cause.h"
 
 /* The occasion of this fault, with what reruns say about it; OCCASION_NONE if the goal is missed in `period` without
  * it too. The run is not lean. */

@@ -1,9 +1,11 @@
 #include "sim/diagnose/limiting_setting.h"
 
+#include "sim/analysis/analysis.h"
 #include "sim/base/memory.h"
+#include "sim/diagnose/curable.h"
+#include "sim/diagnose/limit_setting.h"
 #include "sim/evaluate/evaluate.h"
-#include "sim/judge/findings/curable.h"
-#include "sim/report/findings/limit_words.h"
+#include "sim/judge/rules/rules.h"
 #include "sim/run/checks/assumptions.h"
 #include "sim/scenario/derive.h"
 
@@ -19,33 +21,42 @@ struct suspect {
     uint64_t findings; /* a bit for each one that it may have caused */
 };
 
-struct inquest {
+struct limit_search {
     const struct analysis *analysis;
-    struct findings *findings;
+    const struct run_result *result;
+    uint32_t finding_count; /* of its first ones, which fit into a set */
+    struct limiting_setting *limits;
     struct fault_periods periods;
     struct suspect suspects[MOST_SUSPECTS];
     uint32_t count;
     uint64_t removed; /* a bit for each finding that is gone if its limit is raised */
     bool is_refused;  /* the planner makes no more runs */
 };
-_Static_assert(FINDINGS_MOST <= 64, "a set of findings has a bit for each");
 
 /* ---- Comparing two runs ---- */
 
-const struct run_finding *findings_find_alike(const struct findings *findings, const struct run_finding *finding) {
-    for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
+/* The reruns have the same systems and expectations, but may have other rows of checks. */
+static bool is_same_violation(const struct run_result *one, const struct finding *of_one,
+                              const struct run_result *other, const struct finding *of_other) {
+    if (of_one->form != of_other->form) {
+        return false;
+    }
+    return of_one->form == FOUND_CHECK
+               ? text_is_same(one->checks[of_one->index].label, other->checks[of_other->index].label)
+               : of_one->index == of_other->index;
+}
+
+/* The same kind of finding in the same period, and for a violation the same one; nullptr: there is none. */
+static const struct finding *find_alike(const struct run_result *in, const struct run_result *of,
+                                        const struct finding *finding) {
+    for (uint32_t i = 0; i < in->finding_count; i++) {
+        const struct finding *it = &in->findings[i];
         if (it->kind == finding->kind && it->period == finding->period &&
-            (it->kind != FINDING_VIOLATED || text_is_same(it->subject.text, finding->subject.text))) {
+            (it->kind != FINDING_VIOLATED || is_same_violation(in, it, of, finding))) {
             return it;
         }
     }
-    return NULL;
-}
-
-/* A smaller loss of data is luck. An outage that lasts to the end of the run may have any length. */
-bool finding_is_halved(const struct run_finding *before, const struct run_finding *after) {
-    const bool is_measured = finding_kinds[before->kind].denies_service || before->kind == FINDING_FAILS_WITHOUT_FAULT;
-    return is_measured && before->most > 0 && !after->is_bound && after->most <= before->most / 2;
+    return nullptr;
 }
 
 static sim_time first_leader_at(const struct run *run, uint32_t system) {
@@ -85,15 +96,21 @@ static bool is_excused_by_timeout(const struct run *run) {
     return false;
 }
 
-static bool may_have_limit(const struct inquest *inquest, const struct run_finding *finding) {
+/* Any further change would let it go. */
+static bool is_missing_effect(const struct run *run, const struct finding *finding) {
+    return finding->form == FOUND_EXPECTATION &&
+           effects_may_go(run->scenario, run->result->expectations[finding->index].expectation);
+}
+
+static bool may_have_limit(const struct limit_search *search, const struct finding *finding) {
     switch (finding->kind) {
     case FINDING_VIOLATED:
-        return !curable_is_unsafe(finding);
+        return !curable_is_unsafe(finding) && !is_missing_effect(search->analysis->run, finding);
     case FINDING_EXCUSED:
-        return is_excused_by_timeout(inquest->analysis->run);
+        return is_excused_by_timeout(search->analysis->run);
     case FINDING_WORK_LOST:
     case FINDING_WORK_DOUBLED: /* after a fault, a longer timeout would only put that off until the run has ended */
-        return finding->level != FINDING_NOTE && inquest->periods.count == 0;
+        return finding->level != FINDING_NOTE && search->periods.count == 0;
     case FINDING_NEEDLESS_FAILOVER:
     case FINDING_REPLICA_LAGS:
     case FINDING_UNFINISHED_FAULT:
@@ -107,8 +124,8 @@ static bool may_have_limit(const struct inquest *inquest, const struct run_findi
 }
 
 /* What a fault has caused can last until the next one. */
-static struct interval time_of_finding(const struct inquest *inquest, const struct run_finding *finding) {
-    const struct fault_periods *periods = &inquest->periods;
+static struct interval time_of_finding(const struct limit_search *search, const struct finding *finding) {
+    const struct fault_periods *periods = &search->periods;
     if (finding->period == NORMAL_PERIOD) {
         return (struct interval){0, SIM_NEVER};
     }
@@ -137,22 +154,22 @@ static struct limit_hits sum_hits(struct hit_list list, const struct limit_hits 
     return sum;
 }
 
-/* The twin has the phases too, and it shows the trouble that needs no fault. */
-static bool is_of_faults(const struct inquest *inquest, const struct run_finding *finding) {
-    const bool is_in_twin = finding->kind == FINDING_FAILS_WITHOUT_FAULT ||
-                            (finding->kind == FINDING_BACKLOG_GROWS && inquest->analysis->backlog.is_in_control);
-    return !is_in_twin && finding->period <= inquest->periods.count;
+/* The control run has the phases too, and it shows the trouble that needs no fault. */
+static bool is_of_faults(const struct limit_search *search, const struct finding *finding) {
+    const bool is_in_control = finding->kind == FINDING_FAILS_WITHOUT_FAULT ||
+                               (finding->kind == FINDING_BACKLOG_GROWS && search->analysis->backlog.is_in_control);
+    return !is_in_control && finding->period <= search->periods.count;
 }
 
-static uint64_t find_touched(const struct inquest *inquest, const struct limit_hits *limit) {
+static uint64_t find_touched(const struct limit_search *search, const struct limit_hits *limit) {
     uint64_t touched = 0;
-    for (uint32_t i = 0; i < inquest->findings->count; i++) {
-        const struct run_finding *finding = &inquest->findings->items[i];
-        if (may_have_limit(inquest, finding)) {
-            const struct interval time = time_of_finding(inquest, finding);
-            const bool is_compared = is_of_faults(inquest, finding);
-            const uint32_t usual = is_compared ? sum_hits(inquest->analysis->control.hits, limit, time).count : 0;
-            touched |= (uint64_t)(sum_hits(inquest->analysis->hits, limit, time).count > usual) << i;
+    for (uint32_t i = 0; i < search->finding_count; i++) {
+        const struct finding *finding = &search->result->findings[i];
+        if (may_have_limit(search, finding)) {
+            const struct interval time = time_of_finding(search, finding);
+            const bool is_compared = is_of_faults(search, finding);
+            const uint32_t usual = is_compared ? sum_hits(search->analysis->control.hits, limit, time).count : 0;
+            touched |= (uint64_t)(sum_hits(search->analysis->hits, limit, time).count > usual) << i;
         }
     }
     return touched;
@@ -178,12 +195,12 @@ static bool hides_overload(const struct analysis *analysis, const struct limit_h
            !text_is_same(limit->parameter, "retries.timeout");
 }
 
-static void list_suspects(struct inquest *inquest) {
-    const struct hit_list list = inquest->analysis->hits;
+static void list_suspects(struct limit_search *search) {
+    const struct hit_list list = search->analysis->hits;
     struct limit_hits seen[MOST_SUSPECTS];
     uint32_t seen_count = 0;
     for (const struct limit_hits *it = list.items; it < list.items + list.count && seen_count < MOST_SUSPECTS; it++) {
-        bool is_new = it->kind != HIT_RETRIED && !hides_overload(inquest->analysis, it);
+        bool is_new = it->kind != HIT_RETRIED && !hides_overload(search->analysis, it);
         for (uint32_t i = 0; i < seen_count && is_new; i++) {
             is_new = !is_same_limit(&seen[i], it);
         }
@@ -192,13 +209,13 @@ static void list_suspects(struct inquest *inquest) {
         }
         seen[seen_count++] = *it;
         struct suspect suspect = {.hits = sum_hits(list, it, (struct interval){0, SIM_NEVER}),
-                                  .findings = find_touched(inquest, it)};
-        if (suspect.findings != 0 && limit_setting_find(inquest->analysis->run->scenario, it, &suspect.setting)) {
-            uint32_t at = inquest->count++;
-            for (; at > 0 && is_likelier(&suspect, &inquest->suspects[at - 1]); at--) {
-                inquest->suspects[at] = inquest->suspects[at - 1];
+                                  .findings = find_touched(search, it)};
+        if (suspect.findings != 0 && limit_setting_find(search->analysis->run->scenario, it, &suspect.setting)) {
+            uint32_t at = search->count++;
+            for (; at > 0 && is_likelier(&suspect, &search->suspects[at - 1]); at--) {
+                search->suspects[at] = search->suspects[at - 1];
             }
-            inquest->suspects[at] = suspect;
+            search->suspects[at] = suspect;
         }
     }
 }
@@ -243,12 +260,12 @@ static struct scenario *raise_limit(const struct scenario *scenario, const struc
 }
 
 /* Whether the other run has a new warning that is no milder than the finding. */
-static bool has_other_trouble(const struct findings *before, const struct findings *after,
-                              const struct run_finding *finding) {
-    for (const struct run_finding *it = after->items; it < after->items + after->count; it++) {
+static bool has_other_trouble(const struct run_result *before, const struct run_result *after,
+                              const struct finding *finding) {
+    for (const struct finding *it = after->findings; it < after->findings + after->finding_count; it++) {
         const bool is_price = finding->kind == FINDING_NEEDLESS_FAILOVER; /* requests wait for the slow leader */
         const bool is_milder = finding_kinds[it->kind].denies_service && (is_price || finding_is_worse(finding, it));
-        if (it->level != FINDING_NOTE && !is_milder && findings_find_alike(before, it) == NULL) {
+        if (it->level != FINDING_NOTE && !is_milder && find_alike(before, after, it) == NULL) {
             return true;
         }
     }
@@ -256,10 +273,10 @@ static bool has_other_trouble(const struct findings *before, const struct findin
 }
 
 /* A request that a stop holds up needs as long as that stop. */
-static struct limit_hits hits_of_finding(const struct inquest *inquest, const struct suspect *suspect,
-                                         const struct run_finding *finding) {
-    struct limit_hits hits = sum_hits(inquest->analysis->hits, &suspect->hits, time_of_finding(inquest, finding));
-    const struct outage *stop = &inquest->analysis->cells.periods[finding->period].stop;
+static struct limit_hits hits_of_finding(const struct limit_search *search, const struct suspect *suspect,
+                                         const struct finding *finding) {
+    struct limit_hits hits = sum_hits(search->analysis->hits, &suspect->hits, time_of_finding(search, finding));
+    const struct outage *stop = &search->analysis->cells.periods[finding->period].stop;
     if (hits.kind == HIT_BY_CLIENT && text_is_same(hits.parameter, "deadline") &&
         finding->kind == FINDING_REQUESTS_FAIL && !stop->is_open && stop->length_s * 1e9 > (double)hits.allowed &&
         stop->length_s >= PAUSE_S) {
@@ -268,23 +285,33 @@ static struct limit_hits hits_of_finding(const struct inquest *inquest, const st
     return hits;
 }
 
-static void judge_trial(struct inquest *inquest, const struct suspect *suspect, int64_t value,
-                        const struct findings *after) {
-    for (uint64_t left = suspect->findings & ~inquest->removed; left != 0; left &= left - 1) {
-        struct run_finding *finding = &inquest->findings->items[__builtin_ctzll(left)];
-        const struct run_finding *again = findings_find_alike(after, finding);
-        const bool is_gone = again == NULL || again->is_only_in_twin;
-        const bool is_first_help = !is_gone && finding->limit.setting[0] == '\0' && finding_is_halved(finding, again);
-        if ((is_gone || is_first_help) && !has_other_trouble(inquest->findings, after, finding)) {
-            const struct limit_hits hits = hits_of_finding(inquest, suspect, finding);
-            finding->limit = limit_describe(&suspect->setting, &hits, value);
-            inquest->removed |= (uint64_t)is_gone << __builtin_ctzll(left);
+static void judge_trial(struct limit_search *search, const struct suspect *suspect, int64_t value,
+                        const struct run_result *after) {
+    for (uint64_t left = suspect->findings & ~search->removed; left != 0; left &= left - 1) {
+        const struct finding *finding = &search->result->findings[__builtin_ctzll(left)];
+        struct limiting_setting *limit = &search->limits[__builtin_ctzll(left)];
+        const struct finding *again = find_alike(after, search->result, finding);
+        const bool is_gone = again == NULL || again->is_only_in_control;
+        const bool is_first_help = !is_gone && !limit->is_found && finding_is_halved(finding, again);
+        if ((is_gone || is_first_help) && !has_other_trouble(search->result, after, finding)) {
+            *limit =
+                (struct limiting_setting){true, suspect->setting, hits_of_finding(search, suspect, finding), value};
+            search->removed |= (uint64_t)is_gone << __builtin_ctzll(left);
         }
     }
 }
 
+static bool may_need_no_fault(const struct run_result *result) {
+    for (uint32_t i = 0; i < result->finding_count; i++) {
+        if (finding_needs_no_fault(&result->findings[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 struct attempt {
-    struct inquest *inquest;
+    struct limit_search *search;
     const struct suspect *suspect;
     int64_t value;
 };
@@ -292,57 +319,71 @@ struct attempt {
 /* It answers whether the limit is still hit, in a run that can be compared. */
 static void read_attempt(const struct run *run, const struct rerun *rerun, void *is_still_hit) {
     const struct attempt *attempt = rerun->context;
-    if (run_is_whole(run) && count_early_faults(run) <= count_early_faults(attempt->inquest->analysis->run)) {
-        judge_trial(attempt->inquest, attempt->suspect, attempt->value, run->result->findings);
+    if (run_is_whole(run) && count_early_faults(run) <= count_early_faults(attempt->search->analysis->run)) {
+        judge_trial(attempt->search, attempt->suspect, attempt->value, run->result);
         *(bool *)is_still_hit =
             sum_hits(hit_list_of(run), &attempt->suspect->hits, (struct interval){0, SIM_NEVER}).count > 0;
     }
 }
 
 /* Returns whether a still greater value is worth a run. */
-static bool try_value(struct inquest *inquest, const struct suspect *suspect, int64_t value) {
-    const struct run *own = inquest->analysis->run;
+static bool try_value(struct limit_search *search, const struct suspect *suspect, int64_t value) {
+    const struct run *own = search->analysis->run;
     struct scenario *raised = raise_limit(own->scenario, suspect, &value);
-    const struct run_finding *excused = findings_find(inquest->findings, FINDING_EXCUSED);
-    const struct evaluation_plan plan = {.setting = &inquest->analysis->setting,
-                                         .control = account_blames_no_fault(inquest->findings) ? CONTROL_IF_AFFORDABLE
-                                                                                               : CONTROL_IF_NEEDED};
+    const struct finding *excused = result_find(search->result, FINDING_EXCUSED);
+    const struct evaluation_plan plan = {.setting = &search->analysis->setting,
+                                         .control = may_need_no_fault(search->result) ? CONTROL_IF_AFFORDABLE
+                                                                                      : CONTROL_IF_NEEDED};
     const struct rerun rerun = {
-        RERUN_SETTING, .scenario = raised,   .needs_claims = excused != nullptr && may_have_limit(inquest, excused),
-        .plan = &plan, .read = read_attempt, .context = &(struct attempt){inquest, suspect, value}};
+        RERUN_SETTING, .scenario = raised,   .needs_claims = excused != nullptr && may_have_limit(search, excused),
+        .plan = &plan, .read = read_attempt, .context = &(struct attempt){search, suspect, value}};
     bool is_still_hit = false;
     const enum rerun_end end = raised != nullptr ? run_again(own, &rerun, &is_still_hit) : RERUN_IMPOSSIBLE;
     scenario_free(raised);
-    inquest->is_refused = end != RERUN_RAN && end != RERUN_IMPOSSIBLE;
+    search->is_refused = end != RERUN_RAN && end != RERUN_IMPOSSIBLE;
     return is_still_hit && value < suspect->setting.most;
 }
 
 /* The suspects of one kind take turns, so that the one that needs the smallest change is named. */
-static void try_suspects(struct inquest *inquest, enum hit_kind kind) {
+static void try_suspects(struct limit_search *search, enum hit_kind kind) {
     for (int step = 0; step < STEPS; step++) {
-        for (struct suspect *it = inquest->suspects; it < inquest->suspects + inquest->count; it++) {
-            if (it->hits.kind == kind && (it->findings & ~inquest->removed) != 0 && !inquest->is_refused) {
-                const bool goes_on = try_value(inquest, it, choose_value(it, step));
+        for (struct suspect *it = search->suspects; it < search->suspects + search->count; it++) {
+            if (it->hits.kind == kind && (it->findings & ~search->removed) != 0 && !search->is_refused) {
+                const bool goes_on = try_value(search, it, choose_value(it, step));
                 it->findings = goes_on && (kind == HIT_BY_NODE || it->setting.is_written) ? it->findings : 0;
             }
         }
     }
 }
 
-void diagnose_limits(const struct run *run) {
-    struct findings *findings = run->result->findings;
-    const struct scenario *scenario = run->scenario;
-    assert(findings != nullptr);
-    if (scenario->resolved == NULL || run->player != NULL || !run_is_whole(run) ||
-        curable_broken_rule(scenario, findings) != NULL) {
-        return;
+/* No setting is behind a bug. */
+static bool breaks_rule(const struct run *run) {
+    for (uint32_t i = 0; i < run->result->finding_count; i++) {
+        if (curable_rule_broken_by(run->scenario, &run->result->findings[i]) != nullptr) {
+            return true;
+        }
     }
-    struct inquest *inquest = memory_new(1, sizeof *inquest);
-    inquest->analysis = run->analysis;
-    inquest->findings = findings;
-    inquest->periods = periods_find(scenario);
-    list_suspects(inquest);
-    try_suspects(inquest, HIT_BY_NODE);
-    try_suspects(inquest, HIT_BY_CLIENT);
-    free(inquest);
+    return false;
+}
+
+const struct limiting_settings *diagnose_limits(const struct run *run) {
+    constexpr uint32_t most_findings = 64;
+    const uint32_t count = run->result->finding_count;
+    assert(run->analysis != nullptr);
+    struct limiting_settings *limits = arena_alloc(world_state(run->world), sizeof *limits);
+    limits->of_findings = arena_alloc(world_state(run->world), count * sizeof *limits->of_findings);
+    if (run->scenario->resolved == nullptr || run->player != nullptr || !run_is_whole(run) || breaks_rule(run)) {
+        return limits;
+    }
+    struct limit_search *search = memory_new(1, sizeof *search);
+    search->analysis = run->analysis;
+    search->result = run->result;
+    search->finding_count = count < most_findings ? count : most_findings;
+    search->limits = limits->of_findings;
+    search->periods = periods_find(run->scenario);
+    list_suspects(search);
+    try_suspects(search, HIT_BY_NODE);
+    try_suspects(search, HIT_BY_CLIENT);
+    free(search);
+    return limits;
 }

@@ -3,15 +3,22 @@
 #ifndef SIM_DIAGNOSE_LIMITING_SETTING_H
 #define SIM_DIAGNOSE_LIMITING_SETTING_H
 
-#include "sim/judge/findings/detectors.h"
+#include "sim/diagnose/limit_setting.h"
+#include "sim/run/run.h"
 
-/* For an evaluated run. It sets `limit` of its findings. */
-void diagnose_limits(const struct run *run);
+struct limiting_setting {
+    bool is_found;
+    struct limit_setting setting;
+    struct limit_hits hits; /* in the finding's period */
+    int64_t helping;        /* a value of the setting with which the finding is gone, or halved */
+};
+struct limiting_settings {
+    struct limiting_setting *of_findings; /* one for each finding of the run's result */
+};
 
-/* Whether `after` is the same finding as `before`, with at most half of its value. */
-bool finding_is_halved(const struct run_finding *before, const struct run_finding *after);
-/* The same kind of finding in the same period, and for a violation the same check; NULL: there is none. */
-const struct run_finding *findings_find_alike(const struct findings *findings, const struct run_finding *finding);
+/* For a run with findings. The result lasts as long as the run. */
+const struct limiting_settings *diagnose_limits(const struct run *run);
+
 /* Faults that began before each system that elects a leader had one. A change must not add to these. */
 uint32_t count_early_faults(const struct run *run);
 

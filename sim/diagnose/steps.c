@@ -5,7 +5,6 @@
 #include "sim/check/checks.h"
 #include "sim/check/linear/witness.h"
 #include "sim/measure/evidence.h"
-#include "sim/report/story/story.h"
 #include "sim/run/crash.h"
 #include "sim/run/transcript/past.h"
 #include "sim/run/transcript/recorder.h"
@@ -286,29 +285,4 @@ void causes_free(struct causes *causes) {
         run_step_free(causes->steps[i]);
     }
     free(causes);
-}
-
-struct phrase causes_topic_words(const struct run *run, const struct causes *causes) {
-    const struct topic *topic = &causes->topic;
-    if (topic->has_key) {
-        return phrase_of("%s %" PRIu64, measures_has_kind(run->measures, OP_LOAD) ? "user" : "key", topic->key);
-    }
-    if (topic->has_slot) {
-        return phrase_of("slot %" PRIu64, topic->slot);
-    }
-    if (topic->has_term && causes->count > 0) {
-        return phrase_of("%s %" PRIu64, story_round_name(run->scenario, causes->steps[0]->node), topic->term);
-    }
-    return (struct phrase){""};
-}
-
-struct phrase causes_transcript_choice(const struct causes *causes) {
-    if (causes->topic.has_key) {
-        return phrase_of("key=%" PRIu64, causes->topic.key);
-    }
-    assert(causes->count > 0);
-    const sim_time from = causes->steps[0]->at / SIM_MILLISECOND;
-    const sim_time until = causes->steps[causes->count - 1]->at / SIM_MILLISECOND + 1;
-    return phrase_of("%" PRId64 ".%03" PRId64 "s-%" PRId64 ".%03" PRId64 "s", from / 1000, from % 1000, until / 1000,
-                     until % 1000);
 }

@@ -6,7 +6,6 @@
 #include "sim/judge/result.h"
 #include "sim/run/run.h"
 #include "sim/run/transcript/step.h"
-#include "sim/run/words/phrase.h"
 
 enum { CAUSES_MOST = 25 };
 enum { CAUSES_MOST_EVENTS = 3000000 }; /* of a run; a longer one is not replayed */
@@ -35,10 +34,5 @@ struct causes {
  * concluded, and must outlive the result. */
 struct causes *causes_of(const struct run *run, bool is_expected);
 void causes_free(struct causes *causes); /* NULL is allowed */
-
-/* "key 3", "slot 17", "term 2"; "": it has no topic. */
-struct phrase causes_topic_words(const struct run *run, const struct causes *causes);
-/* The value of `run --transcript` that shows all steps. */
-struct phrase causes_transcript_choice(const struct causes *causes);
 
 #endif

@@ -25,7 +25,7 @@ static bool is_a_measure(const struct run *run) {
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {
         has_short_limit |= outages_is_short_limit(scenario, &scenario->expectations[i]);
     }
-    return run->analysis->growth.words.text[0] != '\0' || backlogs_have_risen(run->analysis->backlogs) ||
+    return run->analysis->growth.per_second > 0 || backlogs_have_risen(run->analysis->backlogs) ||
            scenario->denied.count > 0 || has_short_limit;
 }
 

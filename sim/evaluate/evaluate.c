@@ -18,7 +18,6 @@ struct evaluation *evaluation_of(const struct run *run) {
 
 static void detach(struct run *run) {
     analysis_free(run->analysis);
-    free(run->result->findings);
     free(evaluation_of(run));
 }
 

@@ -1,6 +1,7 @@
 #include "sim/evaluate/seed_sensitivity.h"
 
 #include "sim/analysis/design_facts.h"
+#include "sim/analysis/faults.h"
 #include "sim/analysis/requests.h"
 #include "sim/base/interrupt.h"
 #include "sim/base/memory.h"
@@ -9,7 +10,6 @@
 #include "sim/format/json.h"
 #include "sim/judge/rules/rules.h"
 #include "sim/measure/metric_name.h"
-#include "sim/report/fault_words.h"
 #include "sim/run/checks/claimed.h"
 #include "sim/run/crash.h"
 #include "sim/scenario/derive.h"

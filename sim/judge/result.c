@@ -1,6 +1,7 @@
 #include "sim/judge/result.h"
 
 #include "sim/check/checks.h"
+#include "sim/judge/findings/finding.h"
 
 /* ---- The verdict ---- */
 
@@ -26,10 +27,19 @@ enum verdict result_verdict(const struct run_result *result) {
     for (uint32_t i = 0; i < result->expectation_count; i++) {
         verdict = combine(verdict, result->expectations[i].verdict, result->expectations[i].weight);
     }
-    for (uint32_t i = 0; result->findings != nullptr && i < result->findings->count; i++) {
-        verdict = combine(verdict, of_level[result->findings->items[i].level], WEIGHT_COUNTS);
+    for (uint32_t i = 0; i < result->finding_count; i++) {
+        verdict = combine(verdict, of_level[result->findings[i].level], WEIGHT_COUNTS);
     }
     return verdict;
+}
+
+const struct finding *result_find(const struct run_result *result, enum finding_kind kind) {
+    for (uint32_t i = 0; i < result->finding_count; i++) {
+        if (result->findings[i].kind == kind) {
+            return &result->findings[i];
+        }
+    }
+    return nullptr;
 }
 
 bool result_has_reason(const struct run_result *result, enum reason_code code) {

@@ -3,7 +3,7 @@
 #ifndef SIM_JUDGE_RESULT_H
 #define SIM_JUDGE_RESULT_H
 
-#include "sim/judge/findings/finding.h"
+#include "sim/check/finding_kinds.h"
 #include "sim/judge/reason.h"
 #include "sim/run/run.h"
 
@@ -71,9 +71,10 @@ struct run_result {
     uint32_t expectation_count;
     struct run_condition validity; /* what was simulated is what the scenario describes, and all of it was judged */
     struct run_condition evidence; /* something had a chance to fail (vacuous.h) */
-    struct findings *findings;     /* nullptr in an evaluation without findings */
-    const struct open_gap *gaps;   /* sim/analysis/product_gaps.h; nullptr until requested */
-    struct pacelc **pacelc;        /* one per system, by pacelc.h; nullptr until requested */
+    struct finding *findings;      /* none in an evaluation that skips them */
+    uint32_t finding_count, finding_capacity;
+    const struct open_gap *gaps; /* sim/analysis/product_gaps.h; nullptr until requested */
+    struct pacelc **pacelc;      /* one per system, by pacelc.h; nullptr until requested */
 };
 
 /* The worst of the rows that count, and of the findings by their level: violated, then inconclusive, then holds. */
@@ -91,6 +92,7 @@ const struct run_check *run_first_failure(const struct run *run);
  */
 const struct run_check *run_explained_violation(const struct run *run);
 
+const struct finding *result_find(const struct run_result *result, enum finding_kind kind); /* the first; or nullptr */
 bool result_has_reason(const struct run_result *result, enum reason_code code); /* one of its expectations has */
 /* What the run lacks for a pass; nullptr: nothing, or it is violated anyway. */
 const struct reason *result_missing_evidence(const struct run_result *result);

@@ -21,29 +21,6 @@ struct phrase node_words(const struct run *run, node_id node) {
     return names_node(run->scenario, node);
 }
 
-bool system_needs_leader(const struct run *run, uint32_t system) {
-    if (!system_is_led(&run->scenario->systems[system])) {
-        return false;
-    }
-    if (run->ended == 0) {
-        return true;
-    }
-    for (uint32_t i = 0; i < measures_leadership_count(run->measures); i++) {
-        if (cluster_system_of(run->cluster, measures_leadership(run->measures, i)->leader) == system) {
-            return true;
-        }
-    }
-    const struct history *history = load_history(run->load);
-    for (uint32_t i = 0; i < history->count; i++) {
-        const struct operation *it = &history->operations[i];
-        if (it->outcome == OUTCOME_OK && operation_kinds[it->kind].writes &&
-            run->scenario->workloads[it->workload].target == system) {
-            return false;
-        }
-    }
-    return true;
-}
-
 /* NULL: the fault names anything but one region. */
 static const char *region_of_fault(const struct scenario *scenario, const struct fault_config *fault, bool *is_zone) {
     const bool isolates = fault->kind == FAULT_PARTITION && fault->form == PARTITION_ISOLATE;
@@ -259,36 +236,4 @@ uint32_t fault_spared_messages(const struct fault_config *fault) {
         spared |= SPARES_TO_CLIENTS;
     }
     return spared;
-}
-
-bool fault_hits_system(const struct run *run, const struct fault_occurrence *occurrence, uint32_t system) {
-    const struct system_config *config = &run->scenario->systems[system];
-    for (uint32_t i = 0; i < occurrence->target_count; i++) {
-        if (system_has_node(config, occurrence->targets[i])) {
-            return true;
-        }
-    }
-    return false;
-}
-
-bool fault_does(const struct run *run, const struct fault_occurrence *occurrence, uint32_t harm) {
-    return fault_harms(run->scenario->faults[occurrence->fault].kind, harm);
-}
-
-bool fault_hits_leader(const struct run *run, const struct fault_occurrence *occurrence) {
-    for (uint32_t i = 0; i < run->scenario->system_count && run->ended > 0; i++) {
-        if (fault_hits_node(occurrence, leader_at(run, i, occurrence->start - 1))) {
-            return true;
-        }
-    }
-    return false;
-}
-
-sim_time system_time_parameter(const struct system_config *system, const char *name) {
-    for (const struct parameter *it = system->model->parameters; it != NULL && it->name != NULL; it++) {
-        if (strcmp(it->name, name) == 0 && (it->type == PARAM_DURATION || it->type == PARAM_DURATION_RANGE)) {
-            return *(const sim_time *)(const void *)((const char *)system->params + it->offset);
-        }
-    }
-    return 0;
 }

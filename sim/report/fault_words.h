@@ -2,6 +2,9 @@
 #ifndef SIM_REPORT_FAULT_WORDS_H
 #define SIM_REPORT_FAULT_WORDS_H
 
+#include "sim/analysis/design_facts.h"
+#include "sim/analysis/faults.h"
+#include "sim/analysis/leaders.h"
 #include "sim/analysis/requests.h"
 #include "sim/run/run.h"
 #include "sim/run/words/phrase.h"
@@ -16,19 +19,9 @@ struct phrase fault_state_words(const struct run *run, const struct fault_occurr
 /* At its end: "counter/1 is back", "a fault ends, but another keeps counter/1 down" */
 struct phrase fault_end_words(const struct run *run, const struct fault_occurrence *occurrence);
 
-bool fault_hits_system(const struct run *run, const struct fault_occurrence *occurrence, uint32_t system);
-bool fault_hits_leader(const struct run *run,
-                       const struct fault_occurrence *occurrence); /* false while the run goes on */
-bool fault_does(const struct run *run, const struct fault_occurrence *occurrence, uint32_t harm); /* enum fault_harm */
-
 /* The target "all" has no clients. This tells which of their messages a degrade fault spares, where a reader would not
  * expect that: its other end is "all" too, or a region, which does have clients. */
 enum { SPARES_FROM_CLIENTS = 1, SPARES_TO_CLIENTS = 2 };
 uint32_t fault_spared_messages(const struct fault_config *fault);
-
-/* The same, unless the whole run had no leader and writes succeeded all the same, as in single-decree Paxos. */
-bool system_needs_leader(const struct run *run, uint32_t system);
-/* A parameter of the system's model that is a time; 0: it has none of this name. */
-sim_time system_time_parameter(const struct system_config *system, const char *name);
 
 #endif

@@ -13,16 +13,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-bool goal_is_wish(const struct expectation *goal) {
-    if (goal->is_effect || goal->is_violated || (goal->kind != EXPECT_CHECK && goal->kind != EXPECT_METRIC)) {
-        return false;
-    }
-    if (goal->kind == EXPECT_CHECK || goal->goal != NULL || !goal->has_equal || !metric_has_direction(goal->subject)) {
-        return true;
-    }
-    return metric_more_is_better(goal->subject) || goal->equal == 0;
-}
-
 bool goal_opposes_direction(const struct expectation *goal) {
     if (goal->kind != EXPECT_METRIC || goal->is_effect || !metric_has_direction(goal->subject)) {
         return false;

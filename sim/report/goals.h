@@ -7,9 +7,6 @@
 #include "sim/run/run.h"
 #include "sim/run/words/phrase.h"
 
-/* False for an expectation that describes the scenario instead of wishing for something: an expected violation or
- * effect, a bad metric with an exact value, a fault that should hit, a label or a state. */
-bool goal_is_wish(const struct expectation *goal);
 /* Whether it limits what is usually good, as a quota on a throughput does. Then more of that is not "better". */
 bool goal_opposes_direction(const struct expectation *goal);
 bool goal_is_missed(const struct run_expectation *judged); /* it is a wish, and is violated */

@@ -2,6 +2,9 @@
 
 #include <string.h>
 
+#include "sim/report/causes/suspected_cause_words.h"
+#include "sim/report/period_words.h"
+
 /* ---- Findings ---- */
 
 static struct interval time_of_stop(struct outage stop) {
@@ -21,9 +24,9 @@ static struct interval find_longest_stop(const struct run_cells *cells) {
 /* The first that is no note, or else the first note about what clients get. Goals have their own words. NULL: none. */
 static const struct run_finding *find_first(const struct findings *findings) {
     for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
-        const bool is_of_goal = it->kind == FINDING_VIOLATED || it->kind == FINDING_UNDECIDED;
-        if (!is_of_goal && !it->is_only_in_twin &&
-            (it->level != FINDING_NOTE || finding_kinds[it->kind].is_of_service)) {
+        const bool is_of_goal = it->fact.kind == FINDING_VIOLATED || it->fact.kind == FINDING_UNDECIDED;
+        if (!is_of_goal && !it->fact.is_only_in_control &&
+            (it->fact.level != FINDING_NOTE || finding_kinds[it->fact.kind].is_of_service)) {
             return it;
         }
     }
@@ -32,11 +35,11 @@ static const struct run_finding *find_first(const struct findings *findings) {
 
 static struct interval time_of_finding(const struct run *run, const struct run_cells *cells,
                                        const struct run_finding *finding) {
-    const struct period_cells *period = &cells->periods[finding->period];
-    if (finding->kind == FINDING_OUTAGE || finding->kind == FINDING_PAUSE) {
+    const struct period_cells *period = &cells->periods[finding->fact.period];
+    if (finding->fact.kind == FINDING_OUTAGE || finding->fact.kind == FINDING_PAUSE) {
         return time_of_stop(period->stop);
     }
-    if (finding->kind == FINDING_NO_RECOVERY || finding->kind == FINDING_STAYS_DEGRADED) {
+    if (finding->fact.kind == FINDING_NO_RECOVERY || finding->fact.kind == FINDING_STAYS_DEGRADED) {
         return (struct interval){period->time.until, run->ended};
     }
     return period->time;
@@ -45,21 +48,22 @@ static struct interval time_of_finding(const struct run *run, const struct run_c
 /* ", while Tokyo is cut off", " at 200 requests a second" */
 static struct phrase occasion_of_finding(const struct sentence_source *source, const struct run_finding *finding) {
     const struct run *run = source->run;
-    if (finding->period == NORMAL_PERIOD) {
-        const bool is_of_load = finding->kind == FINDING_FAILS_WITHOUT_FAULT || finding->kind == FINDING_BACKLOG_GROWS;
+    if (finding->fact.period == NORMAL_PERIOD) {
+        const bool is_of_load =
+            finding->fact.kind == FINDING_FAILS_WITHOUT_FAULT || finding->fact.kind == FINDING_BACKLOG_GROWS;
         return is_of_load ? occasion_words(run, occasion_of_load(source->course), false) : (struct phrase){""};
     }
     const struct fault_periods periods = periods_find(run->scenario);
-    const struct period_words words = periods_describe(run->scenario, &periods, finding->period - 1);
+    const struct period_words words = periods_describe(run->scenario, &periods, finding->fact.period - 1);
     return finding->lacks_occasion ? phrase_of(", %s", words.during.text) : (struct phrase){""};
 }
 
 static struct sentence tell_finding(const struct sentence_source *source, const struct run_cells *cells,
                                     const struct run_finding *finding) {
-    const enum finding_kind kind = finding->kind;
+    const enum finding_kind kind = finding->fact.kind;
     struct sentence it = {.lead = finding_words(finding),
                           .rest = occasion_of_finding(source, finding),
-                          .tone = finding->level == FINDING_NOTE ? TONE_PLAIN : TONE_BAD,
+                          .tone = finding->fact.level == FINDING_NOTE ? TONE_PLAIN : TONE_BAD,
                           .is_of_fault = true,
                           .is_about_failures =
                               finding_kinds[kind].denies_service || kind == FINDING_FAILS_WITHOUT_FAULT};
@@ -111,7 +115,8 @@ static bool tell_waits(const struct run_cells *cells, const struct course *cours
 
 /* The first finding may be about something else. */
 static void add_no_recovery(const struct findings *findings, const struct run_finding *told, struct sentence *it) {
-    if (findings_find(findings, FINDING_NO_RECOVERY) != NULL && (told == NULL || told->kind != FINDING_NO_RECOVERY)) {
+    if (findings_find(findings, FINDING_NO_RECOVERY) != NULL &&
+        (told == NULL || told->fact.kind != FINDING_NO_RECOVERY)) {
         it->rest = phrase_of("%s, and it does not recover", it->rest.text);
     }
 }
@@ -122,11 +127,12 @@ static void add_other_faults(const struct run *run, const struct findings *findi
     const struct fault_periods periods = periods_find(run->scenario);
     uint32_t failing = 0; /* a bit for each period */
     for (const struct run_finding *other = findings->items; other < findings->items + findings->count; other++) {
-        if (other->unserved != 0 || other->kind == FINDING_REQUESTS_FAIL || other->kind == FINDING_CLIENTS_WAIT) {
-            failing |= 1u << other->period;
+        if (other->fact.unserved != 0 || other->fact.kind == FINDING_REQUESTS_FAIL ||
+            other->fact.kind == FINDING_CLIENTS_WAIT) {
+            failing |= 1u << other->fact.period;
         }
     }
-    failing &= ~(1u << NORMAL_PERIOD | 1u << told->period);
+    failing &= ~(1u << NORMAL_PERIOD | 1u << told->fact.period);
     if (failing == 0) {
         return;
     }
@@ -155,7 +161,7 @@ static struct sentence tell(const struct sentence_source *source, const struct r
         }
         return it;
     }
-    if ((first == NULL || first->level == FINDING_NOTE) && sentence_of_effect(source, &it)) {
+    if ((first == NULL || first->fact.level == FINDING_NOTE) && sentence_of_effect(source, &it)) {
         return it;
     }
     if (first != NULL) {

@@ -1,19 +1,21 @@
 #include "sim/report/run_report.h"
 
 #include "sim/analysis/analysis.h"
+#include "sim/base/memory.h"
 #include "sim/judge/result.h"
+#include "sim/report/findings/tell.h"
 
-#include <string.h>
+#include <stdlib.h>
 
-void run_report_take(const struct run *run, struct run_account *account) {
+void run_report_take(const struct run *run, const struct limiting_settings *limits, struct run_account *account) {
     account->cells = run->analysis->cells;
     account->cost = run->analysis->cost;
-    memcpy(&account->findings, run->result->findings, findings_bytes(run->result->findings));
+    findings_tell(run, limits, &account->findings);
 }
 
 static const struct run_finding *find_failure(const struct findings *findings) {
     for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
-        if (it->level == FINDING_FAILURE && it->kind != FINDING_VIOLATED) {
+        if (it->fact.level == FINDING_FAILURE && it->fact.kind != FINDING_VIOLATED) {
             return it;
         }
     }
@@ -25,6 +27,12 @@ const struct run_finding *account_failure(const struct run_account *account) {
 }
 
 struct run_finding run_report_failure(const struct run *run) {
-    const struct run_finding *failure = find_failure(run->result->findings);
-    return failure != nullptr ? *failure : (struct run_finding){.kind = FINDING_KINDS};
+    struct run_finding failure = {.fact.kind = FINDING_KINDS};
+    if (result_verdict(run->result) == VERDICT_VIOLATED) {
+        struct findings *findings = memory_new(1, sizeof *findings);
+        findings_tell(run, nullptr, findings);
+        failure = find_failure(findings) != nullptr ? *find_failure(findings) : failure;
+        free(findings);
+    }
+    return failure;
 }

@@ -4,7 +4,7 @@
 #define SIM_REPORT_RUN_REPORT_H
 
 #include "sim/analysis/service/cells.h"
-#include "sim/judge/findings/finding.h"
+#include "sim/report/findings/finding_list.h"
 #include "sim/run/run.h"
 
 /* It has no pointers, so it outlasts the run, and can travel between processes. The findings come last, so that a copy
@@ -15,7 +15,9 @@ struct run_account {
     struct findings findings;
 };
 
-void run_report_take(const struct run *run, struct run_account *account); /* the run must have its findings */
+/* The run must have its findings. `limits` are those of diagnose_limits, or nullptr. */
+struct limiting_settings;
+void run_report_take(const struct run *run, const struct limiting_settings *limits, struct run_account *account);
 
 /* The first finding that fails the run, other than a violated check or a missed expectation; nullptr: there is none. */
 const struct run_finding *account_failure(const struct run_account *account);

@@ -2,6 +2,7 @@
 
 #include "sim/diagnose/blame.h"
 #include "sim/report/causes/period_cause.h"
+#include "sim/report/causes/suspected_cause_words.h"
 #include "sim/report/causes/trouble.h"
 #include "sim/report/check_words.h"
 #include "sim/report/fault_words.h"

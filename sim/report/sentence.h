@@ -2,9 +2,9 @@
 #ifndef SIM_REPORT_SENTENCE_H
 #define SIM_REPORT_SENTENCE_H
 
+#include "sim/diagnose/suspected_cause.h"
 #include "sim/format/json_write.h"
 #include "sim/judge/result.h"
-#include "sim/report/causes/suspected_cause.h"
 
 enum tone { TONE_PLAIN, TONE_GOOD, TONE_BAD };
 

@@ -4,11 +4,11 @@
 
 #include "sim/analysis/design_facts.h"
 #include "sim/analysis/feed_facts.h"
-#include "sim/analysis/service/setting.h"
 #include "sim/base/memory.h"
 #include "sim/caller/route.h"
 #include "sim/check/progress/stability.h"
 #include "sim/machine/family.h"
+#include "sim/run/setting.h"
 #include "sim/scenario/designs.h"
 #include "sim/scenario/model_traits.h"
 #include "sim/scenario/places/regions.h"

@@ -35,3 +35,13 @@ bool expectation_is_rto(const struct expectation *expectation) {
 bool expectation_is_rpo(const struct expectation *expectation) {
     return expectation->kind == EXPECT_METRIC && text_is_same(expectation->subject, METRIC_RPO);
 }
+
+bool goal_is_wish(const struct expectation *goal) {
+    if (goal->is_effect || goal->is_violated || (goal->kind != EXPECT_CHECK && goal->kind != EXPECT_METRIC)) {
+        return false;
+    }
+    if (goal->kind == EXPECT_CHECK || goal->goal != NULL || !goal->has_equal || !metric_has_direction(goal->subject)) {
+        return true;
+    }
+    return metric_more_is_better(goal->subject) || goal->equal == 0;
+}

@@ -19,6 +19,7 @@ run_sources = [
   'script/scope.c',
   'script/shown.c',
   'script/wording.c',
+  'setting.c',
   'settle.c',
   'transcript/node_facts.c',
   'transcript/past.c',

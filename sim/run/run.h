@@ -99,7 +99,10 @@ struct run {
 const struct window *run_expectation_window(const struct run *run, const struct expectation *expectation,
                                             struct window *own, struct interval *interval);
 bool expectation_allows(const struct expectation *expectation, double value); /* the value is within its bounds */
-bool expectation_is_rto(const struct expectation *expectation);               /* it limits loss.rto */
+/* False for an expectation that describes the scenario instead of wishing for something: an expected violation or
+ * effect, a bad metric with an exact value, a fault that should hit, a label or a state. */
+bool goal_is_wish(const struct expectation *goal);
+bool expectation_is_rto(const struct expectation *expectation); /* it limits loss.rto */
 bool expectation_is_rpo(const struct expectation *expectation);
 
 sim_time run_failover_time(const struct scenario *scenario); /* that of its slowest system */

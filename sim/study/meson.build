@@ -60,4 +60,4 @@ else
 endif
 study_lib = static_library('study', is_tuned ? run_command(join, study_sources, check: true).stdout().split('\n') : study_sources,
   c_args: small_args, include_directories: root_includes, dependencies: [cjson, sqlite])
-studies = declare_dependency(link_with: study_lib, dependencies: [reports, sqlite])
+studies = declare_dependency(link_with: study_lib, dependencies: [host, exports, sqlite])

@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/evaluate/control_run.h"
+#include "sim/report/period_words.h"
 #include "sim/run/crash.h"
 #include "sim/scenario/places/regions.h"
 #include "sim/trace/critical_paths.h"

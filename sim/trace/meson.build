@@ -12,4 +12,4 @@ sources = [
 sources += ext_export
 export_lib = static_library('export', is_tuned ? run_command(join, sources, check: true).stdout().split('\n') : sources,
   addition_lists['trace'], c_args: small_args, include_directories: root_includes, dependencies: cjson)
-exports = declare_dependency(link_with: export_lib, dependencies: evaluations)
+exports = declare_dependency(link_with: export_lib, dependencies: reports)

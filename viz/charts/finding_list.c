@@ -18,15 +18,16 @@ enum ink finding_ink(enum finding_level level) {
 struct phrase finding_list_names(const struct findings *findings) {
     struct phrase names = {""};
     for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
-        if (it->level != FINDING_NOTE && (it == findings->items || it[-1].kind != it->kind)) {
-            names = phrase_of("%s%s%s", names.text, names.text[0] != '\0' ? ", " : "", finding_kinds[it->kind].name);
+        if (it->fact.level != FINDING_NOTE && (it == findings->items || it[-1].fact.kind != it->fact.kind)) {
+            names =
+                phrase_of("%s%s%s", names.text, names.text[0] != '\0' ? ", " : "", finding_kinds[it->fact.kind].name);
         }
     }
     return names;
 }
 
 static struct phrase name_of(const struct run_finding *finding) {
-    return phrase_capital(finding_level_names[finding->level], NULL);
+    return phrase_capital(finding_level_names[finding->fact.level], NULL);
 }
 
 /* Many names would not be read, so they are only counted. */
@@ -73,13 +74,13 @@ static double draw_group(struct canvas *canvas, struct rect area, const struct l
     if (height <= area.height && !list->only_measures) {
         if (above > 0 || group == list->groups->items || !finding_shares_entry(&group[-1].finding, &group->finding)) {
             canvas_text_within(canvas, area.x, y, area.width, ANCHOR_START, TYPE_STRONG,
-                               finding_ink(group->finding.level), name_of(&group->finding).text);
+                               finding_ink(group->finding.fact.level), name_of(&group->finding).text);
         }
         if (has_column && members.text[0] != '\0') {
             canvas_text(canvas, area.x + columns.name, y, ANCHOR_START, TYPE_STRONG, INK_TEXT, members.text);
         }
         canvas_paragraph(canvas, area.x + indent, y + above, area.width - indent, LINE, lines, TYPE_BODY,
-                         group->finding.level == FINDING_NOTE ? INK_FAINT : INK_TEXT, sentence.bytes);
+                         group->finding.fact.level == FINDING_NOTE ? INK_FAINT : INK_TEXT, sentence.bytes);
     }
     text_free(&sentence);
     return height <= area.height ? height : 0;
@@ -89,22 +90,22 @@ static void name_rest(struct canvas *canvas, struct rect area, const struct find
                       bool is_all) {
     struct phrase words = phrase_of(is_all ? "%u finding%s" : "and %u more finding%s", count, count == 1 ? "" : "s");
     for (uint32_t i = 0; i < count; i++) {
-        if (i == 0 || rest[i].finding.kind != rest[i - 1].finding.kind) {
-            words = phrase_of("%s%s %s", words.text, i == 0 ? ":" : ",", finding_kinds[rest[i].finding.kind].name);
+        if (i == 0 || rest[i].finding.fact.kind != rest[i - 1].finding.fact.kind) {
+            words = phrase_of("%s%s %s", words.text, i == 0 ? ":" : ",", finding_kinds[rest[i].finding.fact.kind].name);
         }
     }
     canvas_text_within(canvas, area.x, area.y + LINE / 2.0, area.width, ANCHOR_START, TYPE_BODY,
-                       finding_ink(rest->finding.level), words.text);
+                       finding_ink(rest->finding.fact.level), words.text);
 }
 
 double finding_list_draw(struct canvas *canvas, struct rect area, struct listed_findings list) {
     const struct finding_group *groups = list.groups->items;
     uint32_t first = 0;
-    while (list.skips_violations && first < list.groups->count && groups[first].finding.kind == FINDING_VIOLATED) {
+    while (list.skips_violations && first < list.groups->count && groups[first].finding.fact.kind == FINDING_VIOLATED) {
         first++;
     }
     uint32_t count = first;
-    while (count < list.groups->count && (list.has_notes || groups[count].finding.level != FINDING_NOTE)) {
+    while (count < list.groups->count && (list.has_notes || groups[count].finding.fact.level != FINDING_NOTE)) {
         count++;
     }
     const struct columns columns =

@@ -2,7 +2,7 @@
 #ifndef VIZ_CHARTS_FINDING_LIST_H
 #define VIZ_CHARTS_FINDING_LIST_H
 
-#include "sim/judge/findings/finding.h"
+#include "sim/report/findings/finding_list.h"
 #include "viz/canvas/canvas.h"
 
 struct listed_findings {

@@ -248,21 +248,21 @@ static uint64_t draw_in_fault(struct canvas *canvas, struct rect area, struct de
 /* Whether the marks of the fault's panel, with their notes, say what the finding does. */
 static bool is_shown_by_marks(const struct choice *choice, const struct finding_group *group) {
     const struct pacelc_spots spots = pacelc_spots_of(choice);
-    const enum finding_kind kind = group->finding.kind;
+    const enum finding_kind kind = group->finding.fact.kind;
     const bool is_of_share = kind == FINDING_REGION_DOWN || kind == FINDING_READS_DOWN || kind == FINDING_WRITES_DOWN ||
                              kind == FINDING_REQUESTS_FAIL || kind == FINDING_CLIENTS_WAIT;
-    const bool ends_with_fault = kind == FINDING_OUTAGE && !group->finding.is_bound &&
-                                 group->finding.most < choice->periods[spots.period].length_s + OUTAGE_S;
+    const bool ends_with_fault = kind == FINDING_OUTAGE && !group->finding.fact.is_bound &&
+                                 group->finding.fact.value < choice->periods[spots.period].length_s + OUTAGE_S;
     for (uint32_t i = 0; i < group->count; i++) {
         const struct row_period *it = &choice->rows[group->members[i]].periods[spots.period];
         const bool has_note = kind == FINDING_CONFLICTING_WRITES && it->split_keys > 0 && !(it->lost_writes > 0);
         const bool has_place =
-            (is_of_share || (ends_with_fault && it->failed >= 1)) && group->finding.period == spots.period;
+            (is_of_share || (ends_with_fault && it->failed >= 1)) && group->finding.fact.period == spots.period;
         if (isnan(spots.in_fault[group->members[i]].x) || !(has_note || has_place)) {
             return false;
         }
     }
-    return group->finding.level == FINDING_WARNING;
+    return group->finding.fact.level == FINDING_WARNING;
 }
 
 static void drop_shown(const struct choice *choice, struct finding_groups *groups) {

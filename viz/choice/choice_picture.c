@@ -155,7 +155,7 @@ static double draw_row(const struct layout *it, uint32_t index, uint32_t first, 
               CELL_GAP;
     if (first == 0 && row->runs > 0) {
         name.y += place_marks_draw(it->canvas, it->choice, row, &it->marks, name, it->only_measures);
-        name.y += paragraph(it, name, TYPE_SMALL_STRONG, finding_ink(row->findings.items[0].level),
+        name.y += paragraph(it, name, TYPE_SMALL_STRONG, finding_ink(row->findings.items[0].fact.level),
                             finding_list_names(&row->findings).text);
     }
     const double top = is_compact ? name.y : band.y + PADDING - 2;

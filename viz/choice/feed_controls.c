@@ -1,7 +1,7 @@
 /* What can be clicked on the screen of feeds: dials that change the scenario, and buttons that try a request. */
 #include "viz/choice/feed_screen.h"
 
-#include "sim/analysis/service/setting.h"
+#include "sim/run/setting.h"
 #include "sim/scenario/places/regions.h"
 #include "sim/study/choice/feed_edit.h"
 #include "viz/widgets/widgets.h"

@@ -104,7 +104,7 @@ static double draw_name(const struct sheet *it, uint32_t index, struct rect area
         area.y += paragraph(it, area, TYPE_SMALL_STRONG, INK_VERMILION,
                             phrase_of("ruled out: %s", best_ruling_words(row).text).text);
     } else if (row->runs > 0 && row->findings.count > 0) {
-        area.y += paragraph(it, area, TYPE_SMALL_STRONG, finding_ink(row->findings.items[0].level),
+        area.y += paragraph(it, area, TYPE_SMALL_STRONG, finding_ink(row->findings.items[0].fact.level),
                             finding_list_names(&row->findings).text);
     }
     return area.y;

@@ -6,6 +6,7 @@
 #include "sim/base/arena.h"
 #include "sim/base/text.h"
 #include "sim/format/format_value.h"
+#include "sim/report/findings/finding_list.h"
 
 #include <stdint.h>
 

@@ -1,6 +1,6 @@
 /* Reads results of many runs from a sweep's store. */
-#include "sim/judge/findings/finding.h"
 #include "sim/measure/metric.h"
+#include "sim/report/findings/finding_list.h"
 #include "sim/scenario/figure.h"
 #include "sim/study/sweep/points.h"
 #include "sim/study/sweep/requested_seeds.h"

@@ -95,7 +95,7 @@ static void add_head(const struct report *report, const char *body) {
         format_value(simulated, sizeof simulated, UNIT_SECONDS, fact_seconds(run->ended)),
         format_value(events, sizeof events, UNIT_COUNT, (double)run->events));
     const struct run_finding *worst = findings_find_worst(&report->source->account->findings);
-    if (worst != NULL && worst->level == FINDING_WARNING) {
+    if (worst != NULL && worst->fact.level == FINDING_WARNING) {
         page_paragraph(report->out, "",
                        phrase_of("%s.", phrase_capital(finding_brief(worst, 0).text, run->scenario).text).text);
     }
@@ -466,7 +466,7 @@ static void add_origin(const struct report *report) {
 static void add_findings(const struct report *report, const struct counterexample *violation) {
     struct findings *findings = findings_copy(&report->source->account->findings);
     for (struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
-        if (violation != NULL && it->kind == FINDING_VIOLATED &&
+        if (violation != NULL && it->fact.kind == FINDING_VIOLATED &&
             strcmp(it->subject.text, violation->check->label) == 0) {
             it->detail = (struct phrase){""};
         }

@@ -11,12 +11,12 @@
 /* `goes_on`: it shares the entry of the one before it. */
 static void add_group(const struct finding_group *group, bool goes_on, const char *const *names, uint32_t count,
                       struct text *out) {
-    const struct finding_description *kind = &finding_kinds[group->finding.kind];
+    const struct finding_description *kind = &finding_kinds[group->finding.fact.kind];
     struct text words = {0};
     if (goes_on) {
         text_add(out, "<br/>\n");
     } else {
-        text_add(out, "<li><b>%s</b> <code title=\"", finding_level_names[group->finding.level]);
+        text_add(out, "<li><b>%s</b> <code title=\"", finding_level_names[group->finding.fact.level]);
         page_text(out, kind->meaning);
         text_add(out, "\">%s</code> ", kind->name);
     }

@@ -6,6 +6,7 @@
 #include "sim/base/memory.h"
 #include "sim/load/judged.h"
 #include "sim/measure/evidence.h"
+#include "sim/report/period_words.h"
 #include "viz/run/fact_sides.h"
 
 #include <math.h>

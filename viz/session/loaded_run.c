@@ -176,7 +176,7 @@ static struct loaded_run *load(struct scenario *scenario, const struct run_optio
         return NULL;
     }
     evaluation_finish(run);
-    run_report_take(run, &loaded->account);
+    run_report_take(run, NULL, &loaded->account);
     loaded->recording = watcher != NULL ? recording_end(watcher, &loaded->account) : NULL;
     if (result_has_reason(run->result, REASON_EFFECT_INTERRUPTED)) { /* by the user */
         loaded_run_free(loaded);

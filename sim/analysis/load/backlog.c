@@ -19,8 +19,6 @@ static const double least_growth = 3;      /* items */
 static const double deviations = 3;        /* of the noise, which growth has to exceed */
 static const double doubt_when_full = 0.5; /* factor on the noise: growth is then likely, and needs less evidence */
 
-enum gauge_kind { GAUGE_TABLE, GAUGE_MESSAGES, GAUGE_CORES, GAUGE_CLIENTS, GAUGE_FOLLOWERS, GAUGE_KIND_COUNT };
-
 struct gauge {
     double levels[MOST_LOOKS];
 };
@@ -442,26 +440,11 @@ static bool do_waits_grow(const struct backlogs *backlogs, const struct calm *ca
     return (late_s / late) / (early_s / early) - 1 >= (late / early - 1) / 2;
 }
 
-static struct phrase growth_words(const struct backlogs *backlogs, enum gauge_kind kind, uint32_t index,
-                                  double growth) {
-    const struct run *run = backlogs->run;
-    struct phrase name = phrase_of("the number of operations that clients wait for");
-    bool is_sampled = kind == GAUGE_MESSAGES;
-    char rate[48];
-    if (kind == GAUGE_TABLE) {
-        name = phrase_of("the backlog of %s", run->scenario->services.tables[index].name);
-        is_sampled = run->scenario->services.tables[index].is_topic;
-    } else if (kind == GAUGE_MESSAGES) {
-        name = phrase_of("the backlog of %s", run->scenario->systems[index].name);
-    } else if (kind == GAUGE_CORES) {
-        name = phrase_of("the queue for the cores of %s", run->scenario->systems[index].name);
-    } else if (kind == GAUGE_FOLLOWERS) {
-        name = phrase_of("the number of writes that only the leader of %s has", run->scenario->systems[index].name);
-    }
-    if (is_sampled && load_is_sampled(run->load)) {
-        growth /= load_judged_share(run->load);
-    }
-    return phrase_of("%s grows by %s", name.text, load_dial_print(false, growth, rate, sizeof rate));
+/* Of all items, even if only a share of them is judged. */
+static double whole_growth(const struct run *run, enum gauge_kind kind, uint32_t index, double growth) {
+    const bool is_sampled =
+        kind == GAUGE_MESSAGES || (kind == GAUGE_TABLE && run->scenario->services.tables[index].is_topic);
+    return is_sampled && load_is_sampled(run->load) ? growth / load_judged_share(run->load) : growth;
 }
 
 static struct backlog_growth find_shed_work(const struct backlogs *backlogs) {
@@ -490,9 +473,9 @@ struct backlog_growth backlogs_find_growth(struct backlogs *backlogs, bool is_fu
             const double growth = growth_of(gauge, &calm, is_full);
             const bool grows = growth > 0 && (kind != GAUGE_CLIENTS || do_waits_grow(backlogs, &calm));
             found.is_clear = grows && is_rise_clear(gauge, &calm, found.shed_share);
-            if (found.is_clear || (grows && found.words.text[0] == '\0')) {
-                found.words = growth_words(backlogs, (enum gauge_kind)kind, i, growth);
-                found.kind = kind;
+            if (found.is_clear || (grows && found.per_second == 0)) {
+                found.per_second = whole_growth(backlogs->run, (enum gauge_kind)kind, i, growth);
+                found.kind = (enum gauge_kind)kind;
                 found.index = i;
                 found.is_of_cores = kind == GAUGE_CORES;
             }
@@ -510,7 +493,7 @@ static double mean_level(const struct gauge *gauge, uint32_t first, uint32_t cou
 }
 
 double backlogs_last_level(const struct backlogs *backlogs, const struct backlog_growth *growth) {
-    assert(growth->words.text[0] != '\0');
+    assert(growth->per_second > 0);
     const uint32_t count = backlogs->looks / QUARTERS;
     return mean_level(&backlogs->gauges[growth->kind][growth->index], backlogs->looks - count, count);
 }

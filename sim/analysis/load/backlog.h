@@ -9,7 +9,6 @@
 
 #include "sim/format/parcel.h"
 #include "sim/run/run.h"
-#include "sim/run/words/phrase.h"
 
 struct backlogs;
 
@@ -23,11 +22,14 @@ sim_time backlogs_next(const struct backlogs *backlogs); /* SIM_NEVER: it has al
 void backlogs_look(struct backlogs *backlogs);
 void backlogs_follow(struct backlogs *backlogs, struct run *run); /* advances their run through all further looks */
 
+enum gauge_kind { GAUGE_TABLE, GAUGE_MESSAGES, GAUGE_CORES, GAUGE_CLIENTS, GAUGE_FOLLOWERS, GAUGE_KIND_COUNT };
+
 struct backlog_growth {
-    struct phrase words;  /* "the backlog of feed grows by 12/s"; "": none grows */
-    uint32_t kind, index; /* which one it is */
-    bool is_clear;        /* it rises by more than a busy queue wanders, and only shed work slows it down */
-    bool is_of_cores;     /* its items wait for a core, so none of them is in progress */
+    double per_second; /* 0: none grows */
+    enum gauge_kind kind;
+    uint32_t index;   /* of its system or table */
+    bool is_clear;    /* it rises by more than a busy queue wanders, and only shed work slows it down */
+    bool is_of_cores; /* its items wait for a core, so none of them is in progress */
     /* The share of the requests that fail, or of the messages that are dropped, and how many there are in all. */
     double shed_share, shed_of;
 };

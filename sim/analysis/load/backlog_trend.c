@@ -15,7 +15,7 @@ static bool sheds_more(const struct backlog_growth *before, const struct backlog
 
 enum backlog_trend backlog_trend_find(const struct run *run, bool is_of_control, const struct backlogs *backlogs,
                                       const struct backlog_growth *growth) {
-    if (growth->words.text[0] == '\0') {
+    if (growth->per_second == 0) {
         return BACKLOG_SETTLES;
     }
     if (growth->is_clear && growth->is_of_cores) {
@@ -32,11 +32,11 @@ enum backlog_trend backlog_trend_find(const struct run *run, bool is_of_control,
         if (next.growth.is_clear || sheds_more(growth, &next.growth)) {
             return BACKLOG_GROWS;
         }
-        if (next.growth.words.text[0] == '\0' || next.level < 2 * last.level) {
+        if (next.growth.per_second == 0 || next.level < 2 * last.level) {
             return BACKLOG_SETTLES;
         }
         last = next;
     }
-    assert(last.growth.words.text[0] != '\0');
+    assert(last.growth.per_second > 0);
     return last.growth.is_clear ? BACKLOG_GROWS : BACKLOG_UNKNOWN;
 }

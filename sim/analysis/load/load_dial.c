@@ -26,7 +26,7 @@ static double sum_loads(const struct scenario *scenario, bool counts_clients) {
 
 #define MOST_RATE 1e9 /* operations a second in one workload: one in each nanosecond */
 
-static double three_digits(double value) {
+double load_dial_three_digits(double value) {
     char text[32];
     snprintf(text, sizeof text, "%.3g", value);
     return strtod(text, NULL);
@@ -43,8 +43,8 @@ struct load_dial load_dial_of(const struct scenario *scenario) {
         operations += until > workload->from ? load_of(workload, false) * (double)(until - workload->from) / 1e9 : 0;
     }
     bool has_rate = operations > 0;
-    dial.least = has_rate ? three_digits(dial.own * LEAST_OPERATIONS / operations) : 1;
-    dial.most = has_rate ? three_digits(dial.own * MOST_OPERATIONS / operations) : MOST_CLIENTS;
+    dial.least = has_rate ? load_dial_three_digits(dial.own * LEAST_OPERATIONS / operations) : 1;
+    dial.most = has_rate ? load_dial_three_digits(dial.own * MOST_OPERATIONS / operations) : MOST_CLIENTS;
     dial.least = dial.least < dial.own ? dial.least : dial.own;
     dial.most = dial.most < MOST_RATE ? dial.most : MOST_RATE;
     dial.most = dial.most > dial.own ? dial.most : dial.own;
@@ -53,7 +53,7 @@ struct load_dial load_dial_of(const struct scenario *scenario) {
 
 void load_dial_afford(struct load_dial *dial, double operations) {
     if (!dial->counts_clients) {
-        const double most = three_digits(dial->most * operations / dial->most_operations);
+        const double most = load_dial_three_digits(dial->most * operations / dial->most_operations);
         dial->most = most > dial->own ? most : dial->own;
     }
     dial->most_operations = operations;
@@ -71,7 +71,7 @@ void load_dial_note(struct load_dial *dial, double load, uint64_t operations) {
 }
 
 double load_dial_round(const struct load_dial *dial, double load) {
-    load = dial->counts_clients && load < dial->most ? (double)(uint64_t)(load + 0.5) : three_digits(load);
+    load = dial->counts_clients && load < dial->most ? (double)(uint64_t)(load + 0.5) : load_dial_three_digits(load);
     return load < dial->least ? dial->least : load > dial->most ? dial->most : load;
 }
 
@@ -133,13 +133,4 @@ struct scenario *load_dial_turn(const struct load_dial *dial, const struct model
     free(texts);
     free((void *)sets);
     return turned;
-}
-
-char *load_dial_print(bool counts_clients, double load, char *text, size_t size) {
-    if (counts_clients) {
-        snprintf(text, size, "%.0f client%s", load, load >= 0.5 && load < 1.5 ? "" : "s");
-    } else {
-        snprintf(text, size, "%.10g/s", three_digits(load));
-    }
-    return text;
 }

@@ -36,6 +36,6 @@ bool load_dial_setting(const struct load_dial *dial, const struct workload_confi
 struct scenario *load_dial_turn(const struct load_dial *dial, const struct model_list *models, double load,
                                 uint64_t seed, struct text *errors);
 
-char *load_dial_print(bool counts_clients, double load, char *text, size_t size); /* "1250/s", "40 clients" */
+double load_dial_three_digits(double value);
 
 #endif

@@ -1,10 +1,11 @@
 #include "sim/analysis/service/causes.h"
 
 #include "sim/analysis/additions.h"
+#include "sim/analysis/faults.h"
+#include "sim/analysis/requests.h"
 #include "sim/analysis/service/received.h"
 #include "sim/base/memory.h"
 #include "sim/check/progress/majority.h"
-#include "sim/report/fault_words.h"
 #include "sim/run/checks/claimed.h"
 #include "sim/scenario/model_traits.h"
 

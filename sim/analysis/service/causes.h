@@ -4,8 +4,8 @@
 #define SIM_ANALYSIS_SERVICE_CAUSES_H
 
 #include "sim/analysis/service/periods.h"
-#include "sim/analysis/service/setting.h"
 #include "sim/run/run.h"
+#include "sim/run/setting.h"
 
 struct period_causes {
     bool loses_all_copies;  /* all nodes of a store lose their data at once */

@@ -8,14 +8,9 @@
 
 #include "sim/analysis/service/periods.h"
 
-/* The two regions with clients that are farthest apart, and the fastest way between them, relays included. */
-struct longest_way {
-    double time_s; /* of one message; 0: the limit does not apply */
-    struct phrase from, to;
-};
-struct longest_way limits_longest_way(const struct scenario *scenario);
-
 /* Whether a partition of this period has such clients on two sides. */
 bool limits_divides_clients(const struct scenario *scenario, const struct fault_periods *periods, uint32_t index);
+
+bool limits_shares_keys(const struct scenario *scenario); /* the clients of different regions do */
 
 #endif

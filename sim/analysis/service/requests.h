@@ -6,10 +6,10 @@
 #ifndef SIM_ANALYSIS_SERVICE_REQUESTS_H
 #define SIM_ANALYSIS_SERVICE_REQUESTS_H
 
-#include "sim/analysis/service/setting.h"
 #include "sim/format/parcel.h"
 #include "sim/measure/time/interval.h"
 #include "sim/run/run.h"
+#include "sim/run/setting.h"
 
 struct noted_request {
     sim_time invoked, completed;

@@ -1,12 +1,12 @@
 #include "sim/analysis/service/table.h"
 
+#include "sim/analysis/faults.h"
+#include "sim/analysis/requests.h"
 #include "sim/analysis/service/faults.h"
 #include "sim/analysis/service/normal.h"
 #include "sim/analysis/service/stretches.h"
 #include "sim/analysis/time_series.h"
 #include "sim/base/memory.h"
-#include "sim/judge/pacelc.h"
-#include "sim/report/fault_words.h"
 
 #include <assert.h>
 #include <math.h>

@@ -4,8 +4,8 @@
 #ifndef SIM_ANALYSIS_SURVIVAL_SURVIVAL_H
 #define SIM_ANALYSIS_SURVIVAL_SURVIVAL_H
 
-#include "sim/analysis/service/setting.h"
 #include "sim/format/json_write.h"
+#include "sim/run/setting.h"
 #include "sim/scenario/places/regions.h"
 
 enum { SURVIVAL_MOST_NAMED = 64 };
@@ -59,20 +59,5 @@ struct survival_marks {
     bool has_places, can_lose_writes, has_tight_deadline;
 };
 struct survival_marks survival_marks_of(const struct survival *survival);
-/* After a subject: "no longer survives the loss of any one region"; "": it survives all that it did before. */
-struct phrase survival_loss_words(const struct scenario *scenario, const struct survival_marks *before,
-                                  const struct survival *now);
-
-/* ---- survival_words.c ---- */
-
-/* After "survives the loss of": "any one node or zone, but not Virginia"; "": there are no clients. */
-struct phrase survival_words(const struct scenario *scenario, const struct survival *survival);
-struct phrase survival_any_words(uint32_t count, const char *noun); /* "any two nodes" */
-struct phrase survival_fatal_words(const struct scenario *scenario, const struct survival_limit *limit);
-/* "Virginia or Ireland" */
-struct phrase survival_name_points(const struct scenario *scenario, const struct single_point *points, uint32_t count);
-/* An object; `key` is as in json_write.h. */
-void survival_put(const struct scenario *scenario, const struct survival *survival, const char *key,
-                  struct json_writer *json);
 
 #endif

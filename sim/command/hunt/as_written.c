@@ -3,6 +3,7 @@
 #include "sim/base/memory.h"
 #include "sim/evaluate/evaluate.h"
 #include "sim/host/workers.h"
+#include "sim/judge/findings/levels.h"
 #include "sim/report/run_report.h"
 #include "sim/search/trial/trial.h"
 
@@ -27,13 +28,11 @@ static bool judges_check(const struct order *order, const struct run_check *chec
 }
 
 static bool is_judged(const struct order *order, const struct run *run, const struct run_finding *finding) {
-    if (finding->kind != FINDING_VIOLATED) {
-        return finding_kinds[finding->kind].is_of_service;
+    if (finding->fact.kind != FINDING_VIOLATED) {
+        return finding_kinds[finding->fact.kind].is_of_service;
     }
-    for (const struct run_check *it = run->result->checks; it < run->result->checks + run->result->check_count; it++) {
-        if (run_check_is_unexpected(it) && strcmp(it->label, finding->subject.text) == 0) {
-            return judges_check(order, it);
-        }
+    if (finding->fact.form == FOUND_CHECK) {
+        return judges_check(order, &run->result->checks[finding->fact.index]);
     }
     return order->has_goals && fingerprint_bound(run) != NULL;
 }
@@ -45,14 +44,17 @@ static int run_as_written(void *context, uint64_t task, struct text *out) {
     struct run_account *account = memory_new(1, sizeof *account);
     trial_watch();
     struct run *run = evaluate(order->scenario, &(struct run_options){.is_lean = true}, NULL);
-    run_report_take(run, account);
+    run_report_take(run, NULL, account);
     for (uint32_t i = 0; i < findings_count(&account->findings, FINDING_FAILURE); i++) {
         struct run_finding finding = account->findings.items[i];
         if (phrase_ends_with(finding.detail.text, ".")) {
             finding.detail.text[strlen(finding.detail.text) - 1] = '\0';
         }
         const char *joint = finding.detail.text[0] != '\0' ? "; " : "";
-        finding.level = is_judged(order, run, &finding) ? FINDING_FAILURE : FINDING_WARNING;
+        if (!is_judged(order, run, &finding)) {
+            finding.fact.is_off_topic = true;
+            finding_set_level(&finding.fact, NULL);
+        }
         finding.detail = phrase_of("%s%sin the scenario as it is written", finding.detail.text, joint);
         text_add_bytes(out, (const char *)&finding, sizeof finding);
     }

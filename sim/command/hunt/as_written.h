@@ -3,7 +3,7 @@
 #ifndef SIM_COMMAND_HUNT_AS_WRITTEN_H
 #define SIM_COMMAND_HUNT_AS_WRITTEN_H
 
-#include "sim/judge/findings/finding.h"
+#include "sim/report/findings/finding_list.h"
 #include "sim/scenario/scenario.h"
 
 /* Adds the failures of that run. Those that a hunt does not judge become warnings: missed bounds unless `has_goals`,

@@ -56,8 +56,8 @@ static void print_findings(const struct gameday_set *set, const struct gameday_s
     own->runs = set->findings != NULL ? set->findings->runs : 0;
     for (uint32_t i = 0; set->findings != NULL && i < set->findings->count; i++) {
         const struct run_finding *it = &set->findings->items[i];
-        const bool is_told = steady != NULL && steady->findings != NULL && it->level == FINDING_NOTE &&
-                             findings_find(steady->findings, it->kind) != NULL;
+        const bool is_told = steady != NULL && steady->findings != NULL && it->fact.level == FINDING_NOTE &&
+                             findings_find(steady->findings, it->fact.kind) != NULL;
         if (!is_told) {
             findings_pool_one(own, it);
         }

@@ -24,6 +24,7 @@
 #include "sim/format/output.h"
 #include "sim/host/stop.h"
 #include "sim/judge/findings/detectors.h"
+#include "sim/judge/findings/levels.h"
 #include "sim/report/summary/summary.h"
 #include "sim/scenario/designs.h"
 #include "sim/scenario/script/script.h"
@@ -256,7 +257,7 @@ static void tell_replay(const struct scenario *scenario, const struct arguments 
 static bool is_known(const struct findings *known, enum finding_kind kind, const char *subject) {
     for (uint32_t i = 0; known != NULL && i < known->count; i++) {
         const struct run_finding *it = &known->items[i];
-        if (it->level == FINDING_FAILURE && it->kind == kind && strcmp(it->subject.text, subject) == 0) {
+        if (it->fact.level == FINDING_FAILURE && it->fact.kind == kind && strcmp(it->subject.text, subject) == 0) {
             return true;
         }
     }
@@ -266,7 +267,7 @@ static bool is_known(const struct findings *known, enum finding_kind kind, const
 static void drop_known(const struct findings *known, struct findings *written) {
     uint32_t kept = 0;
     for (uint32_t i = 0; i < written->count; i++) {
-        if (!is_known(known, written->items[i].kind, written->items[i].subject.text)) {
+        if (!is_known(known, written->items[i].fact.kind, written->items[i].subject.text)) {
             written->items[kept++] = written->items[i];
         }
     }
@@ -295,8 +296,8 @@ static void fill_outcome(const struct hunt_options *options, const struct hunt_r
         outcome->assumed = assumed_words(options);
     }
     for (uint32_t i = 0; i < written->count; i++) {
-        if (written->items[i].level == FINDING_FAILURE) {
-            text_add(&outcome->lines, "%s: %s\nreplay: ", finding_kinds[written->items[i].kind].name,
+        if (written->items[i].fact.level == FINDING_FAILURE) {
+            text_add(&outcome->lines, "%s: %s\nreplay: ", finding_kinds[written->items[i].fact.kind].name,
                      finding_words(&written->items[i]).text);
             single_replay(options->given, arguments->sets, arguments->set_count, &(struct run_options){0},
                           &outcome->lines);
@@ -603,8 +604,8 @@ static enum exit_status hunt_operand(const char *operand, const struct arguments
         swarm.scenario = scenario->resolved;
         swarm.scenario_path = operand;
         swarm.varies_own_faults = swarm.adds_unclaimed = true;
-        swarm.keeps_writes = account_fails_on(scenario, FINDING_WRITES_LOST);
-        swarm.keeps_messages = account_fails_on(scenario, FINDING_WORK_LOST);
+        swarm.keeps_writes = levels_fail_on(scenario, FINDING_WRITES_LOST);
+        swarm.keeps_messages = levels_fail_on(scenario, FINDING_WORK_LOST);
         struct hunt_options with_scenario = *options;
         with_scenario.given = scenario;
         swarm.demanded = !swarm.goes_beyond ? swarm_find_demanded(scenario) : 0;

@@ -3,7 +3,7 @@
 #define SIM_COMMAND_HUNT_HUNT_H
 
 #include "sim/command/base/command.h"
-#include "sim/judge/findings/finding.h"
+#include "sim/report/findings/finding_list.h"
 
 struct hunt_order {
     const char *operand; /* a model, or the path of a scenario */

@@ -7,7 +7,7 @@ static void add_failures(const struct hunt_result *result, struct findings *find
     for (const struct hunt_finding *it = result->findings; it < result->findings + result->finding_count; it++) {
         char check[64];
         const char *name = fingerprint_check_name(&it->trial.fingerprint, check, sizeof check);
-        findings_add(findings, &(struct run_finding){.kind = FINDING_VIOLATED,
+        findings_add(findings, &(struct run_finding){.fact.kind = FINDING_VIOLATED,
                                                      .subject = phrase_of("%s", name != NULL ? name : "the run")});
     }
 }
@@ -27,7 +27,7 @@ static void add_other_designs(const struct named_designs *designs, struct findin
     if (designs->count > 1) {
         const struct phrase subject =
             phrase_of("the other designs, only \"%s\"; choose one with --design", designs->names[designs->chosen]);
-        findings_add(findings, &(struct run_finding){.kind = FINDING_NOT_TRIED, .subject = subject});
+        findings_add(findings, &(struct run_finding){.fact.kind = FINDING_NOT_TRIED, .subject = subject});
     }
 }
 
@@ -93,7 +93,7 @@ void hunt_findings(const struct hunt_options *options, const struct hunt_result 
     const struct phrase untried = untried_faults(&result->reached);
     const bool has_programs = options->given != NULL && scenario_has_programs(options->given);
     if (untried.text[0] != '\0' && !has_programs) { /* programs have other faults, and their own list */
-        findings_add(findings, &(struct run_finding){.kind = FINDING_NOT_TRIED,
+        findings_add(findings, &(struct run_finding){.fact.kind = FINDING_NOT_TRIED,
                                                      .subject = phrase_of("these faults: %s", untried.text)});
     }
 }

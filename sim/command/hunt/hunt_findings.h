@@ -2,7 +2,7 @@
 #ifndef SIM_COMMAND_HUNT_HUNT_FINDINGS_H
 #define SIM_COMMAND_HUNT_HUNT_FINDINGS_H
 
-#include "sim/judge/findings/finding.h"
+#include "sim/report/findings/finding_list.h"
 #include "sim/search/hunt/hunt.h"
 
 /* `has_passed`: nothing failed, and the hunt is not inconclusive. */

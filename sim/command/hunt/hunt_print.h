@@ -2,7 +2,7 @@
 #ifndef SIM_COMMAND_HUNT_HUNT_PRINT_H
 #define SIM_COMMAND_HUNT_HUNT_PRINT_H
 
-#include "sim/judge/findings/finding.h"
+#include "sim/report/findings/finding_list.h"
 #include "sim/search/hunt/hunt.h"
 
 #include <stdio.h>

@@ -4,6 +4,7 @@
 #include "sim/base/memory.h"
 #include "sim/command/base/terminal/terminal.h"
 #include "sim/command/report/report.h"
+#include "sim/report/period_words.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -24,8 +25,8 @@ static struct phrase name_designs(const struct finding_group *group, uint32_t po
 }
 
 static void widen(struct columns *columns, const struct run_finding *finding) {
-    const int level = (int)strlen(finding_level_names[finding->level]);
-    const int name = (int)strlen(finding_kinds[finding->kind].name);
+    const int level = (int)strlen(finding_level_names[finding->fact.level]);
+    const int name = (int)strlen(finding_kinds[finding->fact.kind].name);
     columns->level = level > columns->level ? level : columns->level;
     columns->name = name > columns->name ? name : columns->name;
 }
@@ -39,9 +40,9 @@ static void print_finding(const struct run_finding *finding, const struct run_fi
     struct text sentence = {0};
     text_add(&sentence, "%s%s", fits ? "" : members, fits ? "" : ": ");
     finding_add_with_limit(finding, runs, &sentence);
-    fprintf(to, "%*s%s%-*s%s  %-*s  ", columns->indent, "", has_colour ? colours[finding->level] : "", columns->level,
-            goes_on ? "" : finding_level_names[finding->level], has_colour ? TERMINAL_PLAIN : "", columns->name,
-            goes_on ? "" : finding_kinds[finding->kind].name);
+    fprintf(to, "%*s%s%-*s%s  %-*s  ", columns->indent, "", has_colour ? colours[finding->fact.level] : "",
+            columns->level, goes_on ? "" : finding_level_names[finding->fact.level], has_colour ? TERMINAL_PLAIN : "",
+            columns->name, goes_on ? "" : finding_kinds[finding->fact.kind].name);
     size_t column = (size_t)columns->indent + (size_t)columns->level + (size_t)columns->name + 4;
     if (columns->members > 0) {
         const char *shown = fits ? members : "";
@@ -92,7 +93,7 @@ static bool says_what_to_change(enum finding_kind kind) {
 }
 
 static bool is_only_named(const struct run_finding *finding, bool is_verbose) {
-    return !is_verbose && finding->level == FINDING_NOTE && !says_what_to_change(finding->kind);
+    return !is_verbose && finding->fact.level == FINDING_NOTE && !says_what_to_change(finding->fact.kind);
 }
 
 /* " (designs 1 2 5)": the pools with a note of this kind; "": all have one. */
@@ -100,7 +101,8 @@ static struct phrase pools_with_note(const struct finding_groups *groups, enum f
     bool *has_note = memory_new(pool_count, sizeof *has_note);
     struct finding_group all = {.members = memory_new(pool_count, sizeof *all.members)};
     for (const struct finding_group *it = groups->items; it < groups->items + groups->count; it++) {
-        for (uint32_t i = 0; i < it->count && it->finding.kind == kind && it->finding.level == FINDING_NOTE; i++) {
+        for (uint32_t i = 0; i < it->count && it->finding.fact.kind == kind && it->finding.fact.level == FINDING_NOTE;
+             i++) {
             has_note[it->members[i]] = true;
         }
     }
@@ -123,8 +125,8 @@ static void print_note_names(const struct finding_groups *groups, uint32_t pool_
     enum finding_kind last = FINDING_KINDS;
     struct text names = {0};
     for (const struct finding_group *it = groups->items; it < groups->items + groups->count; it++) {
-        if (is_only_named(&it->finding, false) && it->finding.kind != last) {
-            last = it->finding.kind;
+        if (is_only_named(&it->finding, false) && it->finding.fact.kind != last) {
+            last = it->finding.fact.kind;
             text_add(&names, "%s%s%s", names.length > 0 ? ", " : "", finding_kinds[last].name,
                      pools_with_note(groups, last, pool_count).text);
         }
@@ -141,8 +143,8 @@ static void print_note_names(const struct finding_groups *groups, uint32_t pool_
 
 /* A doubt of another kind has its reason only here. */
 static bool is_among_checks(const struct run_finding *finding) {
-    const bool has_own_reason = finding->about[0] == '\0' && finding->detail.text[0] != '\0';
-    return finding->kind == FINDING_VIOLATED || (finding->kind == FINDING_UNDECIDED && !has_own_reason);
+    const bool has_own_reason = finding->fact.about[0] == '\0' && finding->detail.text[0] != '\0';
+    return finding->fact.kind == FINDING_VIOLATED || (finding->fact.kind == FINDING_UNDECIDED && !has_own_reason);
 }
 
 /* The index of the first finding that is not about a check, or names a limit. */
@@ -226,8 +228,8 @@ struct last_line last_line_of(const struct findings *findings, const struct scen
     const struct run_finding *undecided = findings_find_doubt(findings);
     struct last_line line = {.warnings = findings_count_warnings(findings)};
     if (worst != NULL) {
-        *(worst->level == FINDING_FAILURE ? &line.failure : &line.worst) =
-            finding_brief(worst, scenario != NULL ? length_of_period(scenario, worst->period) : 0);
+        *(worst->fact.level == FINDING_FAILURE ? &line.failure : &line.worst) =
+            finding_brief(worst, scenario != NULL ? length_of_period(scenario, worst->fact.period) : 0);
     }
     if (undecided != NULL) {
         line.undecided = finding_brief(undecided, 0);

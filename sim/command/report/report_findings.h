@@ -3,7 +3,7 @@
 #define SIM_COMMAND_REPORT_REPORT_FINDINGS_H
 
 #include "sim/command/base/command.h"
-#include "sim/judge/findings/finding.h"
+#include "sim/report/findings/finding_list.h"
 
 #include <stdio.h>
 

@@ -1,4 +1,5 @@
 /* spacelike run: runs one scenario, and reports on one seed. */
+#include "sim/analysis/analysis.h"
 #include "sim/base/memory.h"
 #include "sim/base/shell.h"
 #include "sim/base/units.h"
@@ -22,6 +23,7 @@
 #include "sim/host/stop.h"
 #include "sim/machine/inspect/step_watcher.h"
 #include "sim/machine/outside.h"
+#include "sim/report/load_words.h"
 #include "sim/report/reasons.h"
 #include "sim/report/summary/summary.h"
 #include "sim/report/summary/summary_pages.h"
@@ -297,7 +299,7 @@ static enum rerun_end find_unchanged(void *context, const struct run *changed, c
         options.skips_claims = true;
         results->unchanged =
             evaluate(results->without, &options, &(struct evaluation_plan){.setting = &changed->analysis->setting});
-        run_report_take(results->unchanged, &results->unchanged_account);
+        run_report_take(results->unchanged, NULL, &results->unchanged_account);
         progress_clear();
     }
     if (stop_signal() != 0) {
@@ -533,8 +535,7 @@ static void judge(struct run *run, const struct arguments *arguments, struct run
 static void explain(struct run *run, struct run_results *results) {
     evaluation_finish(run);
     control_process_end(&results->control);
-    diagnose_limits(run);
-    run_report_take(run, &results->account);
+    run_report_take(run, diagnose_limits(run), &results->account);
     const struct run *unchanged;
     if (results->without == NULL && shows_unchanged(run, results)) {
         find_unchanged(results, run, &unchanged);

@@ -1,9 +1,10 @@
 #include "sim/command/sweep/baseline_words.h"
 
 #include "sim/analysis/service/periods.h"
-#include "sim/analysis/service/setting.h"
 #include "sim/measure/metric.h"
 #include "sim/report/pacelc_words.h"
+#include "sim/report/period_words.h"
+#include "sim/run/setting.h"
 #include "sim/study/sweep/record.h"
 
 #include <inttypes.h>

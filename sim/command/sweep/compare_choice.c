@@ -52,10 +52,8 @@ static void adjust(void *context, struct run_options *options, struct evaluation
 
 static void write_figures(void *context, struct run *run, struct text *out) {
     const struct choice_part *part = context;
-    if (run->seed == 1) { /* further runs for every seed would take too long */
-        diagnose_limits(run);
-    }
-    run_report_take(run, &part->figures->account);
+    /* further runs for every seed would take too long */
+    run_report_take(run, run->seed == 1 ? diagnose_limits(run) : NULL, &part->figures->account);
     if (part->is_lean) {
         run_figures_of_lean(run, part->figures);
     } else {

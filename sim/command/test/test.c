@@ -217,8 +217,8 @@ static void add_failures(const struct run *run, const struct findings *findings,
         }
     }
     for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
-        if (it->level == FINDING_FAILURE && it->kind != FINDING_VIOLATED) {
-            text_add(out, "%s: %s\n", finding_kinds[it->kind].name, finding_words(it).text);
+        if (it->fact.level == FINDING_FAILURE && it->fact.kind != FINDING_VIOLATED) {
+            text_add(out, "%s: %s\n", finding_kinds[it->fact.kind].name, finding_words(it).text);
         }
     }
     const struct phrase advice = missing_evidence_advice(run);
@@ -261,10 +261,7 @@ static enum exit_status review_script(const struct test_point *point, struct sce
 static struct run *judge_seed(const struct scenario *scenario, const struct run_options *options,
                               struct run_account *account) {
     struct run *run = evaluate(scenario, options, &(struct evaluation_plan){.confirms_effects = true});
-    if (!options->is_one_of_many) {
-        diagnose_limits(run);
-    }
-    run_report_take(run, account);
+    run_report_take(run, !options->is_one_of_many ? diagnose_limits(run) : NULL, account);
     return run;
 }
 

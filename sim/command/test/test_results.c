@@ -148,11 +148,11 @@ static void add_findings_to_summary(const struct test *test, bool are_notes) {
     for (const struct test_pool *pool = pools.items; pool < pools.items + pools.count; pool++) {
         for (uint32_t i = 0; i < pool->findings->count; i++) {
             const struct run_finding *it = &pool->findings->items[i];
-            if ((it->level == FINDING_NOTE) == are_notes && count++ < MOST_ROWS) {
+            if ((it->fact.level == FINDING_NOTE) == are_notes && count++ < MOST_ROWS) {
                 struct text sentence = {0};
                 finding_add_sentence(it, pool->findings->runs, &sentence);
                 github_add_row(&rows,
-                               (const char *[]){finding_level_names[it->level], finding_kinds[it->kind].name,
+                               (const char *[]){finding_level_names[it->fact.level], finding_kinds[it->fact.kind].name,
                                                 pool->name, sentence.bytes},
                                4);
                 text_free(&sentence);

@@ -4,7 +4,7 @@
 
 #include "sim/command/base/additions.h"
 #include "sim/command/base/paths.h"
-#include "sim/judge/findings/finding.h"
+#include "sim/report/findings/finding_list.h"
 
 #define TEST_STOPPED "not run, because the tests were stopped"
 

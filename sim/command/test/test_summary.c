@@ -3,7 +3,8 @@
 
 #include "sim/command/report/report.h"
 #include "sim/command/report/report_findings.h"
-#include "sim/judge/findings/curable.h"
+#include "sim/diagnose/curable.h"
+#include "sim/report/findings/cure_hint.h"
 #include "sim/report/summary/summary.h"
 
 #include <stdlib.h>
@@ -233,9 +234,9 @@ static struct phrase worst_words(const struct test_pools *pools) {
     const struct run_finding *worst = NULL;
     for (uint32_t i = 0; i < pools->count; i++) {
         const struct run_finding *own = findings_find_worst(pools->items[i].findings);
-        worst = own != NULL && (worst == NULL || finding_is_worse(own, worst)) ? own : worst;
+        worst = own != NULL && (worst == NULL || finding_is_worse(&own->fact, &worst->fact)) ? own : worst;
     }
-    return worst != NULL && worst->level == FINDING_WARNING ? finding_brief(worst, 0) : (struct phrase){""};
+    return worst != NULL && worst->fact.level == FINDING_WARNING ? finding_brief(worst, 0) : (struct phrase){""};
 }
 
 /* One line for each kind of finding; `spacelike run` has their sentences. Returns the number of warnings. */
@@ -248,7 +249,7 @@ static uint32_t print_findings(const struct test_pools *pools) {
         struct name_list names = {0};
         for (uint32_t i = 0; i < pools->count && kind != FINDING_VIOLATED && kind != FINDING_UNDECIDED; i++) {
             const struct run_finding *finding = findings_find(pools->items[i].findings, kind);
-            if (finding != NULL && finding->level == level) {
+            if (finding != NULL && finding->fact.level == level) {
                 add_name(&names, pools->items[i].name);
             }
         }

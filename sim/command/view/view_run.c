@@ -123,7 +123,7 @@ static void execute(struct viewed *viewed) {
     viewed->run->options.catches_assertions = false; /* other runs take these options */
     evaluation_finish(viewed->run);
     viewed->facts = facts_of_run(viewed->run);
-    run_report_take(viewed->run, viewed->account);
+    run_report_take(viewed->run, NULL, viewed->account);
     facts_take_account(viewed->facts, viewed->run, viewed->account);
     place_words_in_facts(viewed->facts);
     progress_clear();

@@ -1,226 +1,47 @@
 #include "sim/judge/findings/finding.h"
 
 #include "sim/analysis/service/cells.h"
-#include "sim/base/compare.h"
-#include "sim/base/memory.h"
 
-#include <assert.h>
-#include <stddef.h>
-#include <stdlib.h>
-#include <string.h>
-
-static bool has_subject_by_chance(enum finding_kind kind) {
-    switch (kind) {
-    case FINDING_REGION_DOWN:
-    case FINDING_READS_DOWN:
-    case FINDING_WRITES_DOWN:
-    case FINDING_REQUESTS_FAIL:
-    case FINDING_CLIENTS_WAIT:
-    case FINDING_NO_RECOVERY:
-        return true;
-    default:
-        return false;
-    }
+bool finding_is_slight(const struct finding *finding) {
+    return finding->kind == FINDING_FAILS_WITHOUT_FAULT && (finding->value <= MANY_FAILURES || finding->is_of_aborts);
 }
 
-int finding_compare(const struct run_finding *a, const struct run_finding *b) {
-    if (a->level != b->level || a->kind != b->kind) {
-        return compare_then(compare_signed(a->level, b->level), compare_signed(a->kind, b->kind));
-    }
-    const int by_subject = has_subject_by_chance(a->kind) ? 0 : strcmp(a->subject.text, b->subject.text);
-    return compare_then(compare_signed(a->period, b->period),
-                        compare_then(by_subject, strcmp(a->when.text, b->when.text)));
+bool finding_needs_no_fault(const struct finding *finding) {
+    return finding->kind == FINDING_FAILS_WITHOUT_FAULT || finding->kind == FINDING_BACKLOG_GROWS ||
+           (finding->kind == FINDING_STALE_READS && finding->period == NORMAL_PERIOD); /* a short start may have none */
 }
 
-bool finding_is_slight(const struct run_finding *finding) {
-    return finding->kind == FINDING_FAILS_WITHOUT_FAULT && (finding->most <= MANY_FAILURES || finding->is_of_aborts);
+int finding_rank(const struct finding *finding) {
+    static const enum finding_kind gravest[] = {
+        FINDING_VIOLATED,    FINDING_WRITES_LOST, FINDING_COPIES_DESTROYED,    FINDING_WORK_LOST,
+        FINDING_OUTAGE,      FINDING_RETRY_STORM, FINDING_NO_RECOVERY,         FINDING_REGION_DOWN,
+        FINDING_WRITES_DOWN, FINDING_READS_DOWN,  FINDING_FAILS_WITHOUT_FAULT, FINDING_REQUESTS_FAIL};
+    const int count = (int)(sizeof gravest / sizeof gravest[0]);
+    int rank = 0;
+    while (rank < count && gravest[rank] != finding->kind) {
+        rank++;
+    }
+    if (finding->level == FINDING_FAILURE) {
+        return rank;
+    }
+    const bool has_happened = finding_kinds[finding->kind].is_of_service && finding->kind != FINDING_WRITES_AT_RISK;
+    return finding->level == FINDING_WARNING && has_happened ? count + 1 + rank : FINDING_NO_RANK;
 }
 
-bool finding_is_same(const struct run_finding *a, const struct run_finding *b) {
-    return finding_compare(a, b) == 0;
+/* The outages of one fault differ a little, by when requests were sent. That must not hide the one of all requests. */
+static double weight_of(const struct finding *finding) {
+    return finding->stops_all ? 1.1 * finding->value : finding->value;
 }
 
-bool finding_shares_entry(const struct run_finding *a, const struct run_finding *b) {
-    return a->kind == b->kind && a->level == b->level && a->period == b->period && a->period > 0;
+bool finding_is_worse(const struct finding *one, const struct finding *other) {
+    if (finding_rank(one) != finding_rank(other) || one->kind != other->kind) {
+        return finding_rank(one) < finding_rank(other);
+    }
+    return weight_of(one) > weight_of(other);
 }
 
-static void merge(struct run_finding *pooled, const struct run_finding *more) {
-    pooled->details_differ |= more->details_differ || strcmp(pooled->detail.text, more->detail.text) != 0;
-    pooled->subjects_differ |= more->subjects_differ || strcmp(pooled->subject.text, more->subject.text) != 0;
-    if (more->most > pooled->most || (more->most == pooled->most && more->seed < pooled->seed)) {
-        pooled->most = more->most;
-        pooled->seed = more->seed;
-        pooled->detail = more->detail;
-        pooled->subject = more->subject;
-        pooled->subject_name = more->subject_name;
-        pooled->is_told_by_detail = more->is_told_by_detail;
-    }
-    if (more->limit.words[0] != '\0' &&
-        (pooled->limit.words[0] == '\0' || strcmp(more->limit.words, pooled->limit.words) < 0)) {
-        pooled->limit = more->limit;
-    }
-    if (more->least < pooled->least) {
-        pooled->least = more->least;
-    }
-    pooled->is_bound |= more->is_bound;
-    pooled->fails_alone |= more->fails_alone;
-    pooled->is_of_aborts &= more->is_of_aborts;
-    pooled->runs += more->runs;
-}
-
-/* Returns the place of the first finding that does not come before this one. */
-static uint32_t find_place(const struct findings *findings, const struct run_finding *finding) {
-    uint32_t at = 0;
-    while (at < findings->count && finding_compare(&findings->items[at], finding) < 0) {
-        at++;
-    }
-    return at;
-}
-
-static void insert(struct findings *findings, uint32_t at, const struct run_finding *finding) {
-    if (findings->count == FINDINGS_MOST) {
-        findings->is_cut = true;
-        if (at == FINDINGS_MOST) {
-            return;
-        }
-        findings->count--;
-    }
-    memmove(&findings->items[at + 1], &findings->items[at], (findings->count - at) * sizeof *finding);
-    findings->items[at] = *finding;
-    findings->count++;
-}
-
-void findings_begin(struct findings *findings, uint64_t seed) {
-    memset(findings, 0, offsetof(struct findings, items));
-    findings->runs = 1;
-    findings->seed = seed;
-}
-
-void findings_add(struct findings *findings, const struct run_finding *finding) {
-    assert(findings->runs == 1 && finding->kind < FINDING_KINDS);
-    assert(finding_kinds[finding->kind].sentence != NULL || finding->detail.text[0] != '\0');
-    struct run_finding added = *finding;
-    added.level = added.is_only_in_twin ? FINDING_NOTE : finding_kinds[added.kind].level;
-    added.least = added.most;
-    added.runs = 1;
-    added.seed = findings->seed;
-    const uint32_t at = find_place(findings, &added);
-    if (at == findings->count || !finding_is_same(&findings->items[at], &added)) {
-        insert(findings, at, &added);
-    }
-}
-
-void findings_add_detail(struct findings *findings, enum finding_kind kind, const char *subject, struct phrase detail) {
-    if (detail.text[0] != '\0') {
-        findings_add(findings,
-                     &(struct run_finding){.kind = kind, .subject = phrase_of("%s", subject), .detail = detail});
-    }
-}
-
-void findings_pool_one(struct findings *pool, const struct run_finding *finding) {
-    const uint32_t at = find_place(pool, finding);
-    if (at < pool->count && finding_is_same(&pool->items[at], finding)) {
-        merge(&pool->items[at], finding);
-    } else {
-        insert(pool, at, finding);
-    }
-}
-
-void findings_pool(struct findings *pool, const struct findings *more) {
-    pool->runs += more->runs;
-    pool->is_cut |= more->is_cut;
-    for (uint32_t i = 0; i < more->count; i++) {
-        findings_pool_one(pool, &more->items[i]);
-    }
-}
-
-size_t findings_bytes(const struct findings *findings) {
-    return offsetof(struct findings, items) + findings->count * sizeof findings->items[0];
-}
-
-struct findings *findings_copy(const struct findings *findings) {
-    return memcpy(memory_new(findings_bytes(findings), 1), findings, findings_bytes(findings));
-}
-
-const struct run_finding *findings_find(const struct findings *findings, enum finding_kind kind) {
-    for (uint32_t i = 0; i < findings->count; i++) {
-        if (findings->items[i].kind == kind) {
-            return &findings->items[i];
-        }
-    }
-    return NULL;
-}
-
-uint32_t findings_count(const struct findings *findings, enum finding_level level) {
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < findings->count; i++) {
-        count += findings->items[i].level == level;
-    }
-    return count;
-}
-
-uint32_t findings_count_warnings(const struct findings *findings) {
-    uint32_t count = 0;
-    for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
-        count += it->level == FINDING_WARNING && (it == findings->items || !finding_shares_entry(it - 1, it));
-    }
-    return count;
-}
-
-/* ---- Groups ---- */
-
-static bool can_join(const struct finding_group *group, const struct run_finding *finding, uint64_t runs) {
-    const struct run_finding *own = &group->finding;
-    if (!finding_is_same(own, finding) || strcmp(own->detail.text, finding->detail.text) != 0 ||
-        strcmp(own->limit.words, finding->limit.words) != 0) {
-        return false;
-    }
-    if (strcmp(own->subject.text, finding->subject.text) != 0 || own->subjects_differ != finding->subjects_differ) {
-        return false;
-    }
-    const bool is_as_frequent = own->runs * runs == finding->runs * group->runs;
-    return is_as_frequent && (finding->level == FINDING_NOTE || finding->runs == runs);
-}
-
-static void add_to_groups(struct finding_groups *groups, const struct run_finding *finding, uint64_t runs,
-                          uint32_t pool) {
-    uint32_t at = 0;
-    while (at < groups->count && finding_compare(&groups->items[at].finding, finding) <= 0 &&
-           !can_join(&groups->items[at], finding, runs)) {
-        at++;
-    }
-    if (at < groups->count && can_join(&groups->items[at], finding, runs)) {
-        merge(&groups->items[at].finding, finding);
-        groups->items[at].runs += runs;
-    } else {
-        groups->items = memory_grow(groups->items, groups->count, sizeof *groups->items);
-        memmove(&groups->items[at + 1], &groups->items[at], (groups->count++ - at) * sizeof *groups->items);
-        groups->items[at] = (struct finding_group){.finding = *finding, .runs = runs};
-    }
-    struct finding_group *group = &groups->items[at];
-    group->members = memory_grow(group->members, group->count, sizeof *group->members);
-    group->members[group->count++] = pool;
-}
-
-struct finding_groups findings_group(const struct findings *const *pools, uint32_t count) {
-    struct finding_groups groups = {0};
-    for (uint32_t pool = 0; pool < count; pool++) {
-        for (uint32_t i = 0; i < pools[pool]->count; i++) {
-            add_to_groups(&groups, &pools[pool]->items[i], pools[pool]->runs, pool);
-        }
-    }
-    for (uint32_t i = 0; i < groups.count; i++) {
-        const struct run_finding *it = &groups.items[i].finding;
-        groups.warnings +=
-            it->level == FINDING_WARNING && (i == 0 || !finding_shares_entry(&groups.items[i - 1].finding, it));
-    }
-    return groups;
-}
-
-void finding_groups_free(struct finding_groups *groups) {
-    for (uint32_t i = 0; i < groups->count; i++) {
-        free(groups->items[i].members);
-    }
-    free(groups->items);
-    *groups = (struct finding_groups){0};
+/* A smaller loss of data is luck. An outage that lasts to the end of the run may have any length. */
+bool finding_is_halved(const struct finding *before, const struct finding *after) {
+    const bool is_measured = finding_kinds[before->kind].denies_service || before->kind == FINDING_FAILS_WITHOUT_FAULT;
+    return is_measured && before->value > 0 && !after->is_bound && after->value <= before->value / 2;
 }

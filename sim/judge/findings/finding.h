@@ -1,145 +1,134 @@
-/* A finding is one fact about a run that its reader should know. Every command and format shows the same list of them.
- * A list has no pointers, so it can travel between processes. The same type holds a pool of many runs. */
+/* A finding is one fact about a run that its reader should know: a kind (sim/check/finding_kinds.h), what it is about,
+ * and its figures. sim/report/findings has its words. It has no pointers, so it can travel between processes. */
 #ifndef SIM_JUDGE_FINDINGS_FINDING_H
 #define SIM_JUDGE_FINDINGS_FINDING_H
 
-#include "sim/base/text.h"
+#include "sim/analysis/leaders.h"
+#include "sim/analysis/quorum.h"
 #include "sim/check/finding_kinds.h"
-#include "sim/check/verdict.h"
-#include "sim/format/json.h"
-#include "sim/format/json_write.h"
-#include "sim/run/words/phrase.h"
 
-enum { LIMIT_NAME_BYTES = 64, FINDING_NAME_BYTES = 48 };
-
-/* The limit behind a finding (culprit.h). */
-struct finding_limit {
-    char setting[LIMIT_NAME_BYTES];   /* in the product's words: "initLimit"; "": the finding has no limit */
-    char parameter[LIMIT_NAME_BYTES]; /* of the model, or a key of the workload */
-    char words[208];                  /* "the copy needs about 41 s; initLimit allows 20 s" */
-    /* A stored finding lacks the rest. */
-    bool is_of_clients;
-    uint32_t owner;  /* the index of the system, or of the workload */
-    int64_t helping; /* a value of the parameter with which the finding is gone, or halved */
+/* Tells the findings of a kind apart, where it has several forms. The comments say what `index` is. */
+enum finding_form {
+    FOUND_PLAIN,
+    /* FINDING_VIOLATED and FINDING_UNDECIDED */
+    FOUND_CHECK,       /* its row */
+    FOUND_EXPECTATION, /* its row */
+    FOUND_NO_EVIDENCE,
+    FOUND_BACKLOG_MAY_SETTLE,
+    FOUND_OUTAGE_UNTRIED, /* the period, in which the `regions` hardly ask */
+    FOUND_NO_NORMAL_TIME,
+    FOUND_NO_CELEBRITY, /* that is a matter of the seed, and not of the design */
+    /* FINDING_WRITES_LOST */
+    FOUND_HIDDEN_BY_WRITES, /* unless the clients stop at `time` */
+    /* FINDING_WRITES_AT_RISK */
+    FOUND_QUORUM_LOSES_DATA,
+    FOUND_SINGLE_COPY, /* the system */
+    /* FINDING_WORK_LOST, FINDING_WORK_DOUBLED and FINDING_WORK_STUCK */
+    FOUND_MESSAGES,
+    FOUND_ORDERS,
+    FOUND_IDS,
+    FOUND_PUSHES,
+    FOUND_CHANGES, /* the table of the services */
+    /* FINDING_REQUESTS_FAIL and FINDING_CLIENTS_WAIT. In a feed, the others are follows, unfollows and retractions. */
+    FOUND_USUAL_REQUESTS,
+    FOUND_OTHER_REQUESTS,
+    FOUND_ALL_REQUESTS,
+    /* FINDING_STALE_READS */
+    FOUND_IN_RECOVERY,
+    /* FINDING_FAILS_WITHOUT_FAULT */
+    FOUND_ONE_REGION,
+    /* FINDING_RETRY_STORM; the plain form has a system */
+    FOUND_COLLAPSE,
+    /* FINDING_FULL */
+    FOUND_AT_TIMES,
+    /* FINDING_UNUSED_SYSTEM; each has a system. The system `figure` uses it */
+    FOUND_NO_WRITE,
+    /* FINDING_REPLICA_LAGS; each has a node */
+    FOUND_COPIES_GIVEN_UP,
+    FOUND_DISK_LOST,
+    /* FINDING_SINGLE_POINT; the plain form has the store that the clients call */
+    FOUND_FEED_STOPS, /* the system that needs the place `figure` */
+    FOUND_POSTS_STOP, /* likewise */
+    /* FINDING_NEEDS_GOOD_CLOCKS */
+    FOUND_STALENESS_BOUND,
+    /* FINDING_IDEAL_MACHINE; each has a node */
+    FOUND_CORES,
+    FOUND_LOG,
+    FOUND_PORT,
+    /* FINDING_IDLE_FAULT; each has a fault */
+    FOUND_NOT_BEGUN,
+    FOUND_AFTER_LOAD,
+    FOUND_TOO_LATE,
+    /* FINDING_SURVIVAL_DIFFERS; each has a period of faults */
+    FOUND_SURVIVES,
+    /* FINDING_ADVICE; each has a system */
+    FOUND_MODEL_ADVICE,
+    FOUND_RUN_ADVICE,
+    FOUND_LOCKSTEP,
+    FOUND_LARGE_VALUES, /* of `figure` bytes */
+    FOUND_IDLE_CAP,
+    FOUND_VISIBILITY
 };
 
-/* Two findings are the same if their kind, subject and `when` are. So these must not depend on chance.
- * Only the regions that a fault leaves without service may: a pool has the subject of the run with `seed`. */
-struct run_finding {
+enum { FINDING_NAME_BYTES = 48 };
+
+struct finding {
     enum finding_kind kind;
-    enum finding_level level;
-    struct phrase subject;      /* checks, regions, a kind of request, a fault or a node */
-    struct phrase subject_name; /* in the sentence, if it differs: "Oregon 1" for "store/3"; or "" */
-    struct phrase when;         /* "from 10 s to 20 s"; "": the whole run */
-    uint32_t period;            /* in the table of service; 0: normal operation, or the whole run */
-    double least, most;         /* of the value, in the runs that have the finding */
-    uint8_t unserved;           /* a bit for each kind of request that some region does not get served, for "deny" */
-    bool is_only_in_twin;       /* the faults remove this trouble, so it is a note */
-    bool is_avoided;            /* an idle fault hits a place without a node of this design, so it is a note */
-    bool is_bound;              /* the true value may be greater */
-    bool is_of_aborts;          /* most of its failures are transactions that a database has aborted */
-    bool is_of_time;            /* its value is a share of the clients' time, and not of their requests */
-    bool is_told_by_detail;     /* the detail replaces the sentence of its kind */
-    bool fails_alone;           /* a warning of a compared run, which would fail that run outside a comparison */
+    enum finding_form form;
+    enum finding_level level; /* finding_set_level */
+    double value;             /* in the unit of its kind. In a pool of runs, the greatest */
+
+    /* What it is about. */
+    uint32_t period;                /* in the table of service; 0: normal operation, or the whole run */
+    uint32_t index;                 /* of a row, system, node, workload, fault or table */
+    uint32_t regions;               /* a bit for each column of the table */
+    int requests;                   /* an access, or OUTAGE_OF_ALL */
     char about[FINDING_NAME_BYTES]; /* the check or the metric that is violated or undecided; else "" */
-    /* A stored finding lacks these three. */
-    bool demands_zero;          /* the bound on that metric is 0 */
-    bool lacks_occasion;        /* its sentence does not say which fault or phase it happens in */
-    bool lacks_quorum;          /* the faults leave its clients too few nodes, so no limit is behind it */
-    struct phrase detail;       /* a sentence without a full stop, from the run with `seed`; may be "" */
-    struct finding_limit limit; /* of a pool: from any run that has one, the first in the order of their words */
-    bool details_differ;        /* between the runs */
-    bool subjects_differ;       /* likewise */
-    uint64_t runs;              /* that have it */
-    uint64_t seed;              /* of the run with the greatest value; the lowest of these */
+
+    uint8_t unserved;        /* a bit for each kind of request that some region does not get served, for "deny" */
+    bool is_only_in_control; /* the faults remove this trouble, so it is a note */
+    bool is_avoided;         /* an idle fault hits a place without a node of this design, so it is a note */
+    bool is_off_topic;       /* a hunt does not ask about it, so it is a warning */
+    bool is_bound;           /* the true value may be greater */
+    bool is_of_aborts;       /* most of its failures are transactions that a database has aborted */
+    bool is_of_time;         /* its value is a share of the clients' time, and not of their requests */
+    bool is_per_million;     /* its value is */
+    bool stops_all;          /* an outage of all requests, or of the only kind that there is */
+    bool fails_alone;        /* a warning of a compared run, which would fail that run outside a comparison */
+    bool demands_zero;       /* the bound on the metric `about` is 0 */
+    bool lacks_quorum;       /* the faults leave its clients too few nodes, so no limit is behind it */
+
+    /* What its detail tells. */
+    double figure, seconds;
+    sim_time time;
+    union {
+        struct quorum_reach reach;    /* regions that are not served, with `lacks_quorum` */
+        struct leaderless leaderless; /* FINDING_NO_LEADER */
+        struct far_leader far_leader; /* FINDING_FAR_LEADER */
+        struct interval span;         /* FINDING_HIDDEN_FAILURES */
+        struct {
+            bool mostly_wait;
+            uint32_t regions; /* that have failures which no other finding tells of */
+            int requests;
+        } failures; /* FINDING_REQUESTS_FAIL and FINDING_CLIENTS_WAIT */
+        struct {
+            bool slow, stale;
+        } stays; /* FINDING_STAYS_DEGRADED */
+        struct {
+            uint32_t clients, nodes, region;
+        } crowd; /* FINDING_FEW_CLIENTS */
+    };
 };
 
-enum { FINDINGS_MOST = 40 };
-
-/* An all-zero struct is an empty pool. The most serious findings come first. If there are too many, the last ones are
- * left out. */
-struct findings {
-    uint64_t runs;
-    uint64_t seed; /* of a single run */
-    uint32_t count;
-    bool is_cut; /* some were left out */
-    struct run_finding items[FINDINGS_MOST];
-};
-
-/* Begins the list of one run. */
-void findings_begin(struct findings *findings, uint64_t seed);
-/* Adds a finding of that run, whose value is `most`. The list sets its level, `least`, `runs` and `seed`. */
-void findings_add(struct findings *findings, const struct run_finding *finding);
-void findings_add_detail(struct findings *findings, enum finding_kind kind, const char *subject, struct phrase detail);
-
-/* Adds other runs to a pool. The result does not depend on the order in which runs are added. */
-void findings_pool(struct findings *pool, const struct findings *more);
-void findings_pool_one(struct findings *pool, const struct run_finding *finding); /* it leaves `pool->runs` alone */
 /* Too few requests fail without a fault to fail a run, or to rule out a design. False for other findings. */
-bool finding_is_slight(const struct run_finding *finding);
-bool finding_is_same(const struct run_finding *a, const struct run_finding *b);
-/* One kind of finding takes one entry of a report for each fault, although it may need several sentences. */
-bool finding_shares_entry(const struct run_finding *a, const struct run_finding *b);
-int finding_compare(const struct run_finding *a, const struct run_finding *b); /* in the order of a list */
+bool finding_is_slight(const struct finding *finding);
+bool finding_needs_no_fault(const struct finding *finding); /* it may be trouble of normal operation */
 
-/* The bytes at the start of the struct that are in use. */
-size_t findings_bytes(const struct findings *findings);
-struct findings *findings_copy(const struct findings *findings); /* of only these, so add nothing to it; free() it */
-
-const struct run_finding *findings_find(const struct findings *findings,
-                                        enum finding_kind kind); /* the first; or NULL */
-uint32_t findings_count(const struct findings *findings, enum finding_level level);
-uint32_t findings_count_warnings(const struct findings *findings); /* their entries */
-
-/* A finding that several pools share, such as those of the designs in a comparison. */
-struct finding_group {
-    struct run_finding finding; /* with the range of all their values */
-    uint64_t runs;              /* of all these pools */
-    uint32_t *members, count;   /* indices of the pools, ascending */
-};
-struct finding_groups {
-    struct finding_group *items; /* in the order of a list */
-    uint32_t count, warnings;    /* `warnings`: their entries */
-};
-/* Findings stay apart if their details or frequencies differ. So does a warning that only some runs have. */
-struct finding_groups findings_group(const struct findings *const *pools, uint32_t count);
-void finding_groups_free(struct finding_groups *groups);
-
-/* ---- finding_words.c ---- */
-
-/* Appends the sentence, without a full stop. `runs` is the number of runs in the pool. */
-void finding_add_sentence(const struct run_finding *finding, uint64_t runs, struct text *out);
-struct phrase finding_words(const struct run_finding *finding); /* the same, for a single run */
-/* For people: the sentence, and then that of its limit. Not every command looks for limits, so it is apart. */
-void finding_add_with_limit(const struct run_finding *finding, uint64_t runs, struct text *out);
-/* Appends one line for each finding: "warning region-down: clients in Tokyo are not served ...". */
-void findings_add_lines(const struct findings *findings, struct text *out);
-void finding_add_line(const struct run_finding *finding, uint64_t runs, struct text *out);
-struct phrase findings_warning_words(uint32_t warnings); /* ", with 2 warnings"; "" for none */
-struct phrase finding_group_members(const struct finding_group *group, uint32_t pool_count); /* "1 2 5", "all" */
-/* "HOLDS, with 2 warnings", where there is no room for more */
-struct phrase findings_verdict(enum verdict verdict, uint32_t warnings);
-
-/* ---- worst.c ---- */
-
-/* The failure or the warning that tells of the worst that happened; NULL: none does. */
-const struct run_finding *findings_find_worst(const struct findings *findings);
-/* The finding which says that every run lacked evidence (sim/judge/lack.h); NULL: some run had it. */
-const struct run_finding *findings_find_lack(const struct findings *findings);
-const struct run_finding *findings_find_doubt(const struct findings *findings); /* the first; NULL: none */
-bool finding_is_worse(const struct run_finding *one, const struct run_finding *other);
-/* Whether `one` says all that `other` says, apart from its figure: if nobody is served, no write succeeds. */
-bool finding_includes(const struct run_finding *one, const struct run_finding *other);
-/* "nobody is served for 17 s". `fault_s` is the length of its period; 0: unknown. */
-struct phrase finding_brief(const struct run_finding *finding, double fault_s);
-
-/* ---- finding_json.c ---- */
-
-void findings_put(const struct findings *findings, struct json_writer *json); /* the member "findings" */
-void run_finding_put(const struct run_finding *finding, uint64_t runs, struct json_writer *json);
-/* The released member "alarms" of a run. */
-void findings_put_alarms(const struct findings *findings, enum verdict verdict, struct json_writer *json);
-/* Reads what run_finding_put wrote. A kind that is gone becomes FINDING_STORED. False: it is damaged. */
-bool run_finding_read(const cJSON *from, struct run_finding *finding);
+/* Among the findings that tell of something that happened, a lower rank is worse. Others have FINDING_NO_RANK. */
+enum { FINDING_NO_RANK = 100 };
+int finding_rank(const struct finding *finding);
+bool finding_is_worse(const struct finding *one, const struct finding *other);
+/* Whether `after` is like `before`, with at most half of its value. */
+bool finding_is_halved(const struct finding *before, const struct finding *after);
 
 #endif

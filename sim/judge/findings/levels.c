@@ -1,13 +1,11 @@
-/* The level of a finding in one scenario. Its row gives the usual one. Some findings fail a scenario that
- * does not expect them, and the scenario's "allow" and "deny" have the last word. */
-#include "sim/judge/findings/detectors.h"
+#include "sim/judge/findings/levels.h"
 
+#include "sim/analysis/service/cells.h"
 #include "sim/check/progress/progress.h"
 #include "sim/measure/metric_name.h"
+#include "sim/scenario/model_traits.h"
 
 #include <assert.h>
-#include <stdlib.h>
-#include <string.h>
 
 /* ---- What a scenario expects ---- */
 
@@ -42,12 +40,12 @@ static bool had_time_to_recover(const struct run *run) {
     return progress_is_healed(run->cluster, &healed) && run->ended - healed > run_progress_limit(run->scenario);
 }
 
-static bool is_serious(const struct run *run, const struct run_finding *finding) {
+static bool is_serious(const struct run *run, const struct finding *finding) {
     switch (finding->kind) {
     case FINDING_FAILS_WITHOUT_FAULT:
         return !finding_is_slight(finding);
     case FINDING_NO_RECOVERY:
-        return finding->most > 0;
+        return finding->value > 0;
     case FINDING_REQUESTS_HANG:
         return had_time_to_recover(run);
     default:
@@ -55,7 +53,7 @@ static bool is_serious(const struct run *run, const struct run_finding *finding)
     }
 }
 
-static bool fails_unexpected(const struct run *run, const struct run_finding *finding) {
+static bool fails_unexpected(const struct run *run, const struct finding *finding) {
     const char *expected_by = finding_kinds[finding->kind].expected_by;
     return expected_by != NULL && !run->was_stopped && is_serious(run, finding) &&
            !is_expected(run->scenario, finding->kind);
@@ -64,7 +62,7 @@ static bool fails_unexpected(const struct run *run, const struct run_finding *fi
 /* ---- "allow" and "deny" ---- */
 
 /* Whether the finding is a worse form of this kind. */
-static bool is_worse_form(const struct run_finding *finding, enum finding_kind of) {
+static bool is_worse_form(const struct finding *finding, enum finding_kind of) {
     const enum finding_kind kind = finding->kind;
     switch (of) {
     case FINDING_WRITES_AT_RISK:
@@ -82,7 +80,7 @@ static bool is_worse_form(const struct run_finding *finding, enum finding_kind o
         return finding->unserved != 0;
     case FINDING_REQUESTS_FAIL:
         return finding->unserved != 0 || kind == FINDING_NO_RECOVERY || kind == FINDING_CLIENTS_WAIT ||
-               (kind == FINDING_FAILS_WITHOUT_FAULT && finding->most > MANY_FAILURES);
+               (kind == FINDING_FAILS_WITHOUT_FAULT && finding->value > MANY_FAILURES);
     case FINDING_CLIENTS_WAIT:
         return kind == FINDING_REQUESTS_FAIL || is_worse_form(finding, FINDING_REQUESTS_FAIL);
     case FINDING_STAYS_DEGRADED:
@@ -102,12 +100,23 @@ bool levels_tolerate(const struct scenario *scenario, enum finding_kind kind) {
     return is_allowed(scenario, kind) || (expected_by != NULL && is_expected(scenario, kind));
 }
 
-bool levels_accept(const struct scenario *scenario, enum finding_kind kind) {
-    assert(finding_kinds[kind].expected_by != NULL);
-    return is_allowed(scenario, kind) || is_expected(scenario, kind);
+bool scenario_has_only_caches(const struct scenario *scenario) {
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        const struct system_config *target = &scenario->systems[scenario->workloads[i].target];
+        const struct traits traits = {.model = target->model, .params = target->params};
+        if (!traits_apply(&traits, "evict=random|lru") || traits_integer(target, "most_keys") <= 0) {
+            return false;
+        }
+    }
+    return scenario->workload_count > 0;
 }
 
-static bool is_denied(const struct scenario *scenario, const struct run_finding *finding) {
+bool levels_fail_on(const struct scenario *scenario, enum finding_kind loss) {
+    assert(finding_kinds[loss].expected_by != nullptr);
+    return !levels_tolerate(scenario, loss) && !(loss == FINDING_WRITES_LOST && scenario_has_only_caches(scenario));
+}
+
+static bool is_denied(const struct scenario *scenario, const struct finding *finding) {
     for (uint32_t i = 0; i < scenario->denied.count; i++) {
         if (is_worse_form(finding, (enum finding_kind)scenario->denied.kinds[i])) {
             return true;
@@ -118,22 +127,22 @@ static bool is_denied(const struct scenario *scenario, const struct run_finding 
 
 /* ---- The whole ---- */
 
-static int compare_findings(const void *a, const void *b) {
-    return finding_compare(a, b);
+static enum finding_level level_in_run(const struct finding *finding, const struct run *run) {
+    const struct scenario *scenario = run->scenario;
+    if (finding->is_only_in_control || is_allowed(scenario, finding->kind) ||
+        (finding->is_avoided && !is_denied(scenario, finding))) {
+        return FINDING_NOTE;
+    }
+    if (is_denied(scenario, finding) || (fails_unexpected(run, finding) && !run->options.is_compared)) {
+        return FINDING_FAILURE;
+    }
+    const bool is_one_failover = finding->kind == FINDING_NEEDLESS_FAILOVER && finding->value == 1;
+    return is_one_failover ? FINDING_NOTE : finding_kinds[finding->kind].level;
 }
 
-void levels_apply(const struct run *run, struct findings *findings) {
-    const struct scenario *scenario = run->scenario;
-    for (struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
-        if (it->is_only_in_twin || is_allowed(scenario, it->kind) || (it->is_avoided && !is_denied(scenario, it))) {
-            it->level = FINDING_NOTE;
-        } else if (is_denied(scenario, it) || (fails_unexpected(run, it) && !run->options.is_compared)) {
-            it->level = FINDING_FAILURE;
-        } else if (it->kind == FINDING_NEEDLESS_FAILOVER && it->most == 1) {
-            it->level = FINDING_NOTE;
-        } else if (fails_unexpected(run, it)) { /* it is the price of this design, and others may remain */
-            it->fails_alone = true;
-        }
-    }
-    qsort(findings->items, findings->count, sizeof findings->items[0], compare_findings);
+void finding_set_level(struct finding *finding, const struct run *run) {
+    const enum finding_level usual = finding->is_off_topic ? FINDING_WARNING : finding_kinds[finding->kind].level;
+    finding->level = run != nullptr ? level_in_run(finding, run) : usual;
+    /* In a comparison it is the price of this design, and others may remain. */
+    finding->fails_alone = run != nullptr && finding->level == FINDING_WARNING && fails_unexpected(run, finding);
 }

@@ -2,12 +2,14 @@
 #include "sim/judge/findings/detectors.h"
 
 #include "sim/analysis/additions.h"
-#include "sim/evaluate/evaluate.h"
-#include "sim/judge/pacelc.h"
+#include "sim/analysis/requests.h"
+#include "sim/judge/findings/levels.h"
 #include "sim/judge/rules/rules.h"
 #include "sim/machine/disk/copy.h"
+#include "sim/measure/metric_name.h"
 #include "sim/run/checks/claimed.h"
-#include "sim/scenario/model_traits.h"
+
+#include <stdcountof.h>
 
 static double value_of(const struct run *run, const char *metric) {
     double value;
@@ -22,7 +24,7 @@ static bool passes_as_durable(const struct run *run) {
         const struct run_expectation *judged = &run->result->expectations[i];
         const struct expectation *goal = judged->expectation;
         const bool is_check = goal->kind == EXPECT_CHECK && text_is_same(goal->subject, "no-lost-writes");
-        const bool is_bound = goal->kind == EXPECT_METRIC && phrase_ends_with(goal->subject, "write.lost");
+        const bool is_bound = goal->kind == EXPECT_METRIC && metric_ends_with(goal->subject, METRIC_WRITE, METRIC_LOST);
         if ((is_check || is_bound) && !goal->is_violated && !goal->is_effect && judged->verdict == VERDICT_HOLDS) {
             return true;
         }
@@ -30,37 +32,20 @@ static bool passes_as_durable(const struct run *run) {
     return false;
 }
 
-/* A store that evicts keys promises to keep none, so it has lost nothing when it is empty. */
-static bool has_only_caches(const struct scenario *scenario) {
-    for (uint32_t i = 0; i < scenario->workload_count; i++) {
-        const struct system_config *target = &scenario->systems[scenario->workloads[i].target];
-        const struct traits traits = {.model = target->model, .params = target->params};
-        if (!traits_apply(&traits, "evict=random|lru") || traits_integer(target, "most_keys") <= 0) {
-            return false;
-        }
-    }
-    return scenario->workload_count > 0;
-}
-
-bool account_fails_on(const struct scenario *scenario, enum finding_kind loss) {
-    return !levels_accept(scenario, loss) && !(loss == FINDING_WRITES_LOST && has_only_caches(scenario));
-}
-
-static bool add_lost_writes(const struct run *run, struct findings *findings) {
-    if ((run->result->validity.reason.code == REASON_OUTLIVES_PRODUCT)) {
+static bool add_lost_writes(const struct run *run) {
+    if (run->result->validity.reason.code == REASON_OUTLIVES_PRODUCT) {
         return false;
     }
-    struct run_finding finding = {.kind = FINDING_WRITES_LOST, .most = value_of(run, "write.lost")};
-    struct hidden_loss covered;
-    if (finding.most == 0 && !passes_as_durable(run) && hidden_loss_count(run, &covered) && covered.writes > 0) {
-        finding.most = covered.writes;
-        finding.detail = phrase_of("later writes hide the loss, unless clients stop at the fault at %s",
-                                   phrase_clock(covered.stop).text);
+    struct finding finding = {.kind = FINDING_WRITES_LOST, .value = value_of(run, "write.lost")};
+    struct hidden_loss hidden;
+    if (finding.value == 0 && !passes_as_durable(run) && hidden_loss_count(run, &hidden)) {
+        finding =
+            (struct finding){FINDING_WRITES_LOST, FOUND_HIDDEN_BY_WRITES, .value = hidden.writes, .time = hidden.stop};
     }
-    if (finding.most > 0) {
-        findings_add(findings, &finding);
+    if (finding.value > 0) {
+        finding_add(run, finding);
     }
-    return finding.most > 0;
+    return finding.value > 0;
 }
 
 /* A design may guarantee its writes only because a node comes back with its disk. */
@@ -80,13 +65,14 @@ static bool has_final_crash(const struct run *run) {
 }
 
 /* What a node sent before its crash still arrives, so a run seldom shows the loss of a write without a second copy. */
-static struct phrase find_risk(const struct analysis *analysis) {
-    const struct scenario *scenario = analysis->run->scenario;
+static void add_risk(const struct run *run) {
+    const struct scenario *scenario = run->scenario;
     bool is_touched = false;
-    for (uint32_t i = 1; i < analysis->cells.period_count; i++) {
-        const struct period_cells *period = &analysis->cells.periods[i];
+    for (uint32_t i = 1; i < run->analysis->cells.period_count; i++) {
+        const struct period_cells *period = &run->analysis->cells.periods[i];
         if (period->causes.loses_a_quorum) {
-            return phrase_of("as many nodes lose data as a write waits for, so acknowledged writes can be lost");
+            finding_add(run, (struct finding){.kind = FINDING_WRITES_AT_RISK, .form = FOUND_QUORUM_LOSES_DATA});
+            return;
         }
         is_touched |= period->has_touched;
     }
@@ -94,16 +80,16 @@ static struct phrase find_risk(const struct analysis *analysis) {
         const uint32_t target = scenario->workloads[w].target;
         if (access_share(&scenario->workloads[w], ACCESS_WRITE) > 0 &&
             claimed_risks_last_writes(scenario, &scenario->systems[target]) &&
-            (!claimed_by(scenario, target, "no-lost-writes") || has_final_crash(analysis->run))) {
-            return phrase_of("%s acknowledges writes before they have a second copy, so a crash can lose them",
-                             scenario->systems[target].name);
+            (!claimed_by(scenario, target, "no-lost-writes") || has_final_crash(run))) {
+            finding_add(run,
+                        (struct finding){.kind = FINDING_WRITES_AT_RISK, .form = FOUND_SINGLE_COPY, .index = target});
+            return;
         }
     }
-    return (struct phrase){""};
 }
 
 /* Posts and sets merge, so only registers can be in conflict. */
-static void add_conflicts(const struct run *run, struct findings *findings) {
+static void add_conflicts(const struct run *run) {
     const struct scenario *scenario = run->scenario;
     if (!run_has_partition(run) || scenario->workload_count == 0 ||
         workload_kinds[scenario->workloads[0].kind].family != FAMILY_REGISTERS) {
@@ -114,63 +100,66 @@ static void add_conflicts(const struct run *run, struct findings *findings) {
         keys += (double)measures_side_writes(run->measures, run_called_system(run, i)).split_keys;
     }
     if (keys > 0) {
-        findings_add(findings, &(struct run_finding){.kind = FINDING_CONFLICTING_WRITES, .most = keys});
+        finding_add(run, (struct finding){.kind = FINDING_CONFLICTING_WRITES, .value = keys});
     }
 }
 
 /* ---- Other work ---- */
 
-static void add_work(const struct run *run, struct findings *findings) {
+static void add_work(const struct run *run) {
     static const struct {
-        const char *metric, *subject;
+        const char *metric;
         enum finding_kind kind;
-    } rows[] = {
-        {"messages.lost", "messages", FINDING_WORK_LOST}, {"messages.doubled", "messages", FINDING_WORK_DOUBLED},
-        {"orders.lost", "orders", FINDING_WORK_LOST},     {"orders.doubled", "orders", FINDING_WORK_DOUBLED},
-        {"orders.stuck", "orders", FINDING_WORK_STUCK},   {"ids.doubled", "ids", FINDING_WORK_DOUBLED}};
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        enum finding_form form;
+    } rows[] = {{"messages.lost", FINDING_WORK_LOST, FOUND_MESSAGES},
+                {"messages.doubled", FINDING_WORK_DOUBLED, FOUND_MESSAGES},
+                {"orders.lost", FINDING_WORK_LOST, FOUND_ORDERS},
+                {"orders.doubled", FINDING_WORK_DOUBLED, FOUND_ORDERS},
+                {"orders.stuck", FINDING_WORK_STUCK, FOUND_ORDERS},
+                {"ids.doubled", FINDING_WORK_DOUBLED, FOUND_IDS}};
+    for (size_t i = 0; i < countof(rows); i++) {
         const double value = value_of(run, rows[i].metric);
         if (value > 0) {
-            const char *unit = metric_is_per_million(rows[i].metric) ? " per million" : "";
-            findings_add(findings, &(struct run_finding){.kind = rows[i].kind,
-                                                         .subject = phrase_of("%s%s", rows[i].subject, unit),
-                                                         .most = value});
+            finding_add(run, (struct finding){rows[i].kind, rows[i].form, .value = value,
+                                              .is_per_million = metric_is_per_million(rows[i].metric)});
         }
     }
 }
 
-static void add_losses(const struct analysis *analysis, struct findings *findings) {
-    const struct run *run = analysis->run;
-    bool is_destroyed = false;
-    for (uint32_t i = 1; i < analysis->cells.period_count; i++) {
-        is_destroyed |= analysis->cells.periods[i].causes.loses_all_copies;
+static void add_lost_changes(const struct run *run) {
+    for (uint32_t i = 0; i < run->scenario->services.table_count; i++) {
+        FOR_ADDITIONS(it, account_additions, count_lost_changes) {
+            const double lost = (*it)->count_lost_changes(run, i);
+            if (lost > 0) {
+                finding_add(run, (struct finding){FINDING_WORK_LOST, FOUND_CHANGES, .value = lost, .index = i});
+            }
+        }
     }
+}
+
+static void add_losses(const struct run *run) {
+    bool is_destroyed = cells_lose_all_copies(&run->analysis->cells);
     for (uint32_t i = 0; i < run->scenario->system_count; i++) {
         is_destroyed |= cluster_has_lost_existing_data(run->cluster, i);
     }
     if (is_destroyed) {
-        findings_add(findings, &(struct run_finding){.kind = FINDING_COPIES_DESTROYED});
-        FOR_ADDITIONS(it, account_additions, add_lost_changes) {
-            (*it)->add_lost_changes(run, findings);
-        }
+        finding_add(run, (struct finding){.kind = FINDING_COPIES_DESTROYED});
+        add_lost_changes(run);
     }
-    if (!add_lost_writes(run, findings) && !is_destroyed) {
-        findings_add_detail(findings, FINDING_WRITES_AT_RISK, "", find_risk(analysis));
+    if (!add_lost_writes(run) && !is_destroyed) {
+        add_risk(run);
     }
     for (uint32_t i = 0; i < run->scenario->system_count; i++) {
-        const struct system_config *system = &run->scenario->systems[i];
-        if (claimed_loses_power(run->scenario, system)) {
-            findings_add(findings,
-                         &(struct run_finding){.kind = FINDING_LAZY_SYNC, .subject = phrase_of("%s", system->name)});
+        if (claimed_loses_power(run->scenario, &run->scenario->systems[i])) {
+            finding_add(run, (struct finding){.kind = FINDING_LAZY_SYNC, .index = i});
         }
     }
 }
 
-void detect_data(const struct analysis *analysis, struct findings *findings) {
-    const struct run *run = analysis->run;
-    if (!has_only_caches(run->scenario)) {
-        add_losses(analysis, findings);
+void detect_data(const struct run *run) {
+    if (!scenario_has_only_caches(run->scenario)) {
+        add_losses(run);
     }
-    add_conflicts(run, findings);
-    add_work(run, findings);
+    add_conflicts(run);
+    add_work(run);
 }

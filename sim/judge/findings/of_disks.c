@@ -8,8 +8,6 @@
 #include "sim/base/compare.h"
 #include "sim/base/draw.h"
 #include "sim/base/memory.h"
-#include "sim/scenario/product/like.h"
-#include "sim/scenario/product/product_name.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -42,7 +40,7 @@ static void read_elections(const struct run *run, const struct rerun *rerun, voi
     *(double *)count = run_leader_changes(run, rerun->system);
 }
 
-struct phrase slow_sync_words(const struct run *run, uint32_t system) {
+static void add_slow_syncs(const struct run *run, uint32_t system) {
     const double syncs_in_a_row = 3; /* a write can wait for others */
     const struct scenario *scenario = run->scenario;
     const struct system_config *config = &scenario->systems[system];
@@ -50,18 +48,13 @@ struct phrase slow_sync_words(const struct run *run, uint32_t system) {
     const double longest_wait =
         syncs_in_a_row * slow_disk_factor(scenario, config) * estimate_longest(&config->disk_sync);
     if (timeout == 0 || longest_wait < (double)timeout || run->was_stopped) {
-        return (struct phrase){""};
+        return;
     }
-    const double elections = run_leader_changes(run, system);
     double remaining = 0;
-    if (blame_test(run, (struct rerun){RERUN_FAST_DISKS, .system = system, .read = read_elections}, elections,
-                   &remaining) != BLAME_GUILTY) {
-        return (struct phrase){""};
+    const struct rerun fast = {RERUN_FAST_DISKS, .system = system, .read = read_elections};
+    if (blame_test(run, fast, run_leader_changes(run, system), &remaining) == BLAME_GUILTY) {
+        finding_add(run, (struct finding){.kind = FINDING_SLOW_SYNCS, .index = system, .figure = remaining});
     }
-    return phrase_of("the disks of %s cause elections, because waits for syncs outlast the election timeout of %s: "
-                     "the run has %.0f, and with fast disks %s",
-                     config->name, phrase_time(timeout).text, elections,
-                     remaining > 0 ? phrase_count(remaining).text : "none");
 }
 
 /* ---- The advice of a product ---- */
@@ -85,22 +78,16 @@ static sim_time find_p99(const struct dist *dist) {
     return p99;
 }
 
-struct phrase sync_advice_words(const struct scenario *scenario, uint32_t system) {
-    const struct system_config *config = &scenario->systems[system];
-    struct phrase words = {""};
-    if (strstr(scenario->designs.written, "\"like\"") == NULL) {
-        return words;
-    }
-    cJSON *written = cJSON_Parse(scenario->designs.written);
-    const cJSON *item = json_get(json_get(written, "systems"), config->name);
-    const struct product *product = like_product(item);
-    const sim_time p99 = product != NULL && product->advised_sync > 0 ? find_p99(&config->disk_sync) : 0;
+static void add_advised_sync(const struct run *run, uint32_t system) {
+    const struct system_config *config = &run->scenario->systems[system];
+    const struct product *product = system_product(run->scenario, config, nullptr);
+    const sim_time p99 = product != nullptr && product->advised_sync > 0 ? find_p99(&config->disk_sync) : 0;
     if (p99 > 0 && p99 > product->advised_sync) {
-        char name[PRODUCT_NAME_BYTES];
-        words =
-            phrase_of("the syncs of %s have a p99 of %s; %s advises less than %s", config->name, phrase_time(p99).text,
-                      product_name(json_get(item, "like")->valuestring, name), phrase_time(product->advised_sync).text);
+        finding_add(run, (struct finding){.kind = FINDING_DISK_TOO_SLOW, .index = system, .time = p99});
     }
-    cJSON_Delete(written);
-    return words;
+}
+
+void detect_disks(const struct run *run, uint32_t system) {
+    add_slow_syncs(run, system);
+    add_advised_sync(run, system);
 }

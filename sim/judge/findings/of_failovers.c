@@ -44,8 +44,7 @@ static sim_time find_hit(struct hit_list list, uint32_t system, const struct par
     return SIM_NEVER;
 }
 
-static uint32_t count_needless(const struct analysis *analysis, uint32_t system) {
-    const struct run *run = analysis->run;
+static uint32_t count_needless(const struct run *run, uint32_t system) {
     const struct system_config *config = &run->scenario->systems[system];
     const struct parameter *parameter = traits_parameter(config->model, "election_timeout");
     const sim_time timeout = traits_integer(config, "election_timeout");
@@ -56,7 +55,7 @@ static uint32_t count_needless(const struct analysis *analysis, uint32_t system)
         if (cluster_system_of(run->cluster, it->leader) != system) {
             continue;
         }
-        const sim_time hit = old != NULL ? find_hit(analysis->hits, system, parameter, old->from) : SIM_NEVER;
+        const sim_time hit = old != NULL ? find_hit(run->analysis->hits, system, parameter, old->from) : SIM_NEVER;
         if (hit <= it->from) {
             const sim_time longest_wait = 3 * timeout; /* it is random, and a node may look only now and then */
             count += !has_good_reason(run, (struct interval){hit - longest_wait, it->from}, timeout);
@@ -67,14 +66,12 @@ static uint32_t count_needless(const struct analysis *analysis, uint32_t system)
     return count;
 }
 
-void detect_failovers(const struct analysis *analysis, struct findings *findings) {
-    const struct scenario *scenario = analysis->run->scenario;
+void detect_failovers(const struct run *run) {
+    const struct scenario *scenario = run->scenario;
     for (uint32_t i = 0; i < scenario->system_count && scenario->network.base.loss == 0; i++) {
-        const uint32_t count = count_needless(analysis, i);
+        const uint32_t count = count_needless(run, i);
         if (count > 0) {
-            findings_add(findings, &(struct run_finding){.kind = FINDING_NEEDLESS_FAILOVER,
-                                                         .subject = phrase_of("%s", scenario->systems[i].name),
-                                                         .most = count});
+            finding_add(run, (struct finding){.kind = FINDING_NEEDLESS_FAILOVER, .value = count, .index = i});
         }
     }
 }

@@ -2,7 +2,6 @@
 #include "sim/judge/findings/detectors.h"
 
 #include "sim/analysis/feed_facts.h"
-#include "sim/judge/findings/curable.h"
 #include "sim/load/judged.h"
 #include "sim/measure/systems/pending_items.h"
 #include "sim/scenario/model_traits.h"
@@ -16,7 +15,8 @@ static bool can_reach_cap(const struct workload_config *workload, int64_t cap) {
     return workload->mix[OP_RETRACT] > 0 || workload->mix[OP_UNFOLLOW] > 0 || cap < 2 * (int64_t)workload->feed.page;
 }
 
-static void add_idle_cap(struct findings *findings, const struct scenario *scenario, uint32_t system) {
+static void add_idle_cap(const struct run *run, uint32_t system) {
+    const struct scenario *scenario = run->scenario;
     const struct system_config *feed = &scenario->systems[system];
     const int64_t cap = traits_integer(feed, "cap");
     if (cap == strtoll(traits_parameter(feed->model, "cap")->preset, NULL, 10)) {
@@ -27,35 +27,28 @@ static void add_idle_cap(struct findings *findings, const struct scenario *scena
             return;
         }
     }
-    const struct phrase words =
-        phrase_of("%s: no page reaches \"cap\", because readers load only the newest posts; scrolling is not modelled",
-                  feed->name);
-    findings_add_detail(findings, FINDING_ADVICE, words.text, words);
+    finding_add(run, (struct finding){.kind = FINDING_ADVICE, .form = FOUND_IDLE_CAP, .index = system});
 }
 
-static void add_visibility(struct findings *findings, const struct scenario *scenario,
-                           const struct system_config *feed) {
+static void add_visibility(const struct run *run, uint32_t feed) {
+    const struct scenario *scenario = run->scenario;
     for (uint32_t i = 0; i < scenario->system_count; i++) {
-        const struct system_config *queue = &scenario->systems[i];
-        if (system_uses(feed, i) && traits_parameter(queue->model, "visibility") != NULL) {
-            const struct phrase words = phrase_of("%s: a post is pushed again if its push outlasts the queue's "
-                                                  "\"visibility\"; set \"extend_every\" to less than that",
-                                                  feed->name);
-            findings_add_detail(findings, FINDING_ADVICE, words.text, words);
+        if (system_uses(&scenario->systems[feed], i) &&
+            traits_parameter(scenario->systems[i].model, "visibility") != nullptr) {
+            finding_add(run, (struct finding){FINDING_ADVICE, FOUND_VISIBILITY, .index = feed});
+            return;
         }
     }
 }
 
 /* After a fault, a post is rightly pushed again. Before one, that inflates the cost of fan-out. */
-static void add_doubled_pushes(struct findings *findings, const struct run *run, uint32_t system) {
+static void add_doubled_pushes(const struct run *run, uint32_t system) {
     const sim_time until =
         cluster_occurrence_count(run->cluster) > 0 ? cluster_occurrence(run->cluster, 0)->start : SIM_NEVER;
     const uint32_t count = pending_items_count_doubled(measures_pending_items(run->measures), system, until);
     if (count > 0) {
-        findings_add(findings, &(struct run_finding){.kind = FINDING_WORK_DOUBLED,
-                                                     .subject = phrase_of("pushes of posts"),
-                                                     .most = count});
-        add_visibility(findings, run->scenario, &run->scenario->systems[system]);
+        finding_add(run, (struct finding){.kind = FINDING_WORK_DOUBLED, .form = FOUND_PUSHES, .value = count});
+        add_visibility(run, system);
     }
 }
 
@@ -70,7 +63,7 @@ static bool limits_metric(const struct scenario *scenario) {
 
 /* Their posts cost most, so a limit that holds without one shows little. A comparison judges that over all its seeds.
  * Celebrities are the first users. Even a sampled history has all posts. */
-static void add_idle_celebrities(struct findings *findings, const struct run *run) {
+static void add_idle_celebrities(const struct run *run) {
     const struct history *history = load_judged(run->load);
     const uint32_t celebrities = run->scenario->graph.celebrity_count;
     for (uint32_t i = 0; i < history->count; i++) {
@@ -81,9 +74,7 @@ static void add_idle_celebrities(struct findings *findings, const struct run *ru
     }
     const bool is_alone = !run->options.is_compared;
     if (celebrities > 0 && is_alone && measures_has_kind(run->measures, OP_POST) && limits_metric(run->scenario)) {
-        findings_add_detail(findings, FINDING_UNDECIDED, LARGEST_FAN_OUT,
-                            phrase_of("no celebrity has posted. Run for longer, or let popular users post more, with "
-                                      "\"posters\": {\"zipf\": {\"exponent\": 1}} in the workload"));
+        finding_add(run, (struct finding){.kind = FINDING_UNDECIDED, .form = FOUND_NO_CELEBRITY});
     }
 }
 
@@ -99,7 +90,7 @@ static double most_pushed(const struct scenario *scenario, const struct system_c
     return most;
 }
 
-static void add_far_workers(struct findings *findings, const struct run *run, const struct system_config *feed) {
+static void add_far_workers(const struct run *run, const struct system_config *feed) {
     assert(text_is_same(feed->uses[0].name, "timelines"));
     const uint32_t store = feed->uses[0].system;
     if (store == UINT32_MAX || feed->regions == NULL) {
@@ -116,21 +107,21 @@ static void add_far_workers(struct findings *findings, const struct run *run, co
     const double at_once = (double)(traits_integer(feed, "batch") * traits_integer(feed, "window"));
     const double rounds = ceil(most_pushed(run->scenario, feed) / at_once);
     if (rounds > 1 && rounds * (farthest_s - nearest_s) >= PAUSE_S) {
-        findings_add_detail(findings, FINDING_FAR_WORKERS, feed->name,
-                            phrase_of("a distant worker needs %.0f round trips of %s to the store to push the post "
-                                      "with the most followers; a larger \"window\" keeps more batches in flight",
-                                      rounds, phrase_seconds(farthest_s).text));
+        finding_add(run, (struct finding){.kind = FINDING_FAR_WORKERS,
+                                          .index = (uint32_t)(feed - run->scenario->systems),
+                                          .figure = rounds,
+                                          .seconds = farthest_s});
     }
 }
 
-void detect_feeds(const struct analysis *analysis, struct findings *findings) {
-    const struct scenario *scenario = analysis->run->scenario;
+void detect_feeds(const struct run *run) {
+    const struct scenario *scenario = run->scenario;
     for (uint32_t i = 0; i < scenario->system_count; i++) {
         if (system_is_feed(&scenario->systems[i])) {
-            add_idle_cap(findings, scenario, i);
-            add_idle_celebrities(findings, analysis->run);
-            add_doubled_pushes(findings, analysis->run, i);
-            add_far_workers(findings, analysis->run, &scenario->systems[i]);
+            add_idle_cap(run, i);
+            add_idle_celebrities(run);
+            add_doubled_pushes(run, i);
+            add_far_workers(run, &scenario->systems[i]);
         }
     }
 }

@@ -8,7 +8,7 @@
 
 struct strain {
     double share;
-    const char *part;
+    enum finding_form part;
     node_id node;
 };
 
@@ -33,41 +33,41 @@ static bool has_ideal_port(const struct scenario *scenario, const struct system_
     return system->port_bits_per_second == 0 && scenario->network.base.bits_per_second == 0;
 }
 
-static struct strain find_strain(const struct analysis *analysis, uint32_t index, bool is_feed_store) {
-    const struct scenario *scenario = analysis->run->scenario;
+static struct strain find_strain(const struct run *run, uint32_t index, bool is_feed_store) {
+    const struct scenario *scenario = run->scenario;
     const struct system_config *system = &scenario->systems[index];
     const struct processor_costs *costs = &typical_machine.costs;
     const double core_time = fmax(system->cores, typical_machine.cores) * SIM_SECOND;
     const bool is_ideal = has_ideal_processor(system);
     struct strain greatest = {0};
     for (node_id node = system->first_node; node < system->first_node + system->nodes; node++) {
-        const struct node_work *work = &analysis->fullness.rates[node];
+        const struct node_work *work = &run->analysis->fullness.rates[node];
         const double *counts = work->counts;
         if (is_ideal && is_feed_store && !system->has_key_service) {
             const double time =
                 (counts[WORK_READS] + counts[WORK_WRITES]) * FEED_STORE_REQUEST + counts[WORK_KEYS] * FEED_STORE_KEY;
-            keep_greater(&greatest, (struct strain){time / core_time, "cores", node});
+            keep_greater(&greatest, (struct strain){time / core_time, FOUND_CORES, node});
         }
         if (is_ideal && !is_feed_store && system->is_replicated) {
-            keep_greater(&greatest, (struct strain){work_time(work, costs) / core_time, "cores", node});
-            keep_greater(&greatest, (struct strain){work_log_time(work, costs) / SIM_SECOND, "log", node});
+            keep_greater(&greatest, (struct strain){work_time(work, costs) / core_time, FOUND_CORES, node});
+            keep_greater(&greatest, (struct strain){work_log_time(work, costs) / SIM_SECOND, FOUND_LOG, node});
         }
         if (is_ideal && !is_feed_store && system->is_replicated && system->has_request_service) {
             /* A time for requests says that the system's own cores are meant. The free work would need them too. */
             const double free_time = counts[WORK_MESSAGES] * (double)costs->message + work_log_time(work, costs);
-            keep_greater(&greatest, (struct strain){free_time / system->cores / SIM_SECOND, "cores", node});
+            keep_greater(&greatest, (struct strain){free_time / system->cores / SIM_SECOND, FOUND_CORES, node});
         }
         if (has_ideal_port(scenario, system)) {
             const double bits = 8 * fmax(counts[WORK_BYTES_IN], counts[WORK_BYTES_OUT]);
-            keep_greater(&greatest, (struct strain){bits / typical_machine.bits_per_second, "port", node});
+            keep_greater(&greatest, (struct strain){bits / typical_machine.bits_per_second, FOUND_PORT, node});
         }
     }
     return greatest;
 }
 
-void detect_machine(const struct analysis *analysis, struct findings *findings) {
-    const struct scenario *scenario = analysis->run->scenario;
-    if (!scenario->machine.is_assumed || analysis->fullness.rates == NULL) {
+void detect_machine(const struct run *run) {
+    const struct scenario *scenario = run->scenario;
+    if (!scenario->machine.is_assumed || run->analysis->fullness.rates == NULL) {
         return;
     }
     for (uint32_t i = 0; i < scenario->system_count; i++) {
@@ -76,13 +76,10 @@ void detect_machine(const struct analysis *analysis, struct findings *findings) 
         if (!system->is_replicated && !is_feed_store && !system_is_feed(system)) {
             continue;
         }
-        const struct strain strain = find_strain(analysis, i, is_feed_store);
+        const struct strain strain = find_strain(run, i, is_feed_store);
         if (strain.share > 1) {
-            findings_add_detail(findings, FINDING_IDEAL_MACHINE, system->name,
-                                phrase_of("on a typical machine, this load would need %.0f%% of the %s of %s; state "
-                                          "\"machine\": \"typical\" or \"ideal\"",
-                                          100 * strain.share, strain.part,
-                                          cluster_name(analysis->run->cluster, strain.node)));
+            finding_add(run, (struct finding){FINDING_IDEAL_MACHINE, strain.part, .index = strain.node,
+                                              .figure = strain.share});
         }
     }
 }

@@ -43,12 +43,12 @@ struct retried {
     sim_time first, last;
 };
 
-static struct retried count_retried(const struct analysis *analysis, struct hit_list list, uint32_t workload) {
+static struct retried count_retried(const struct run *run, struct hit_list list, uint32_t workload) {
     struct retried sum = {.first = SIM_NEVER};
-    const sim_time first_fault = cluster_occurrence(analysis->run->cluster, 0)->start;
+    const sim_time first_fault = cluster_occurrence(run->cluster, 0)->start;
     for (const struct limit_hits *it = list.items; it < list.items + list.count; it++) {
         if (it->kind == HIT_RETRIED && it->owner == workload && it->at >= first_fault &&
-            !is_in_stop(&analysis->cells, (double)it->at / 1e9) && !loses_messages(analysis->run, it->at)) {
+            !is_in_stop(&run->analysis->cells, (double)it->at / 1e9) && !loses_messages(run, it->at)) {
             sum.count += it->count;
             sum.reads += text_is_same(it->what, "read") ? it->count : 0;
             sum.first = it->at < sum.first ? it->at : sum.first;
@@ -58,30 +58,28 @@ static struct retried count_retried(const struct analysis *analysis, struct hit_
     return sum;
 }
 
-static const char *kind_words(struct retried retried) {
+static int kind_of(struct retried retried) {
     const double most = 0.9;
     if (retried.reads >= most * retried.count) {
-        return "reads";
+        return ACCESS_READ;
     }
-    return retried.reads <= (1 - most) * retried.count ? "writes" : "requests";
+    return retried.reads <= (1 - most) * retried.count ? ACCESS_WRITE : OUTAGE_OF_ALL;
 }
 
 /* Every failover costs a few attempts, so only failures that go on for longer are news. */
-void detect_retries(const struct analysis *analysis, struct findings *findings) {
-    const struct scenario *scenario = analysis->run->scenario;
-    for (uint32_t i = 0; i < scenario->workload_count && cluster_occurrence_count(analysis->run->cluster) > 0; i++) {
-        const struct retried own = count_retried(analysis, analysis->hits, i);
-        const double usual = count_retried(analysis, analysis->control.hits, i).count;
+void detect_retries(const struct run *run) {
+    const struct scenario *scenario = run->scenario;
+    for (uint32_t i = 0; i < scenario->workload_count && cluster_occurrence_count(run->cluster) > 0; i++) {
+        const struct retried own = count_retried(run, run->analysis->hits, i);
+        const double usual = count_retried(run, run->analysis->control.hits, i).count;
         if (own.count < 2 * usual + LEAST_HIDDEN || (double)(own.last - own.first) < OUTAGE_S * 1e9 ||
             !has_assumed_retries(scenario, i)) {
             continue;
         }
-        const char *name = scenario->workloads[i].name;
-        findings_add(findings, &(struct run_finding){.kind = FINDING_HIDDEN_FAILURES,
-                                                     .subject = phrase_of("%s", name[0] != '\0' ? name : "the clients"),
-                                                     .most = own.count - usual,
-                                                     .detail = phrase_of("nodes that are up and connected fail %s %s",
-                                                                         kind_words(own),
-                                                                         phrase_span(own.first, own.last).text)});
+        finding_add(run, (struct finding){.kind = FINDING_HIDDEN_FAILURES,
+                                          .value = own.count - usual,
+                                          .index = i,
+                                          .requests = kind_of(own),
+                                          .span = {own.first, own.last}});
     }
 }

@@ -1,6 +1,7 @@
 /* Findings about the scenario itself: settings that are easy to overlook, and faults that prove nothing. */
 #include "sim/judge/findings/detectors.h"
 
+#include "sim/analysis/faults.h"
 #include "sim/analysis/requests.h"
 #include "sim/analysis/service/periods.h"
 #include "sim/analysis/time_series.h"
@@ -8,20 +9,16 @@
 #include "sim/caller/route.h"
 #include "sim/machine/disk/copy.h"
 #include "sim/measure/metric_name.h"
-#include "sim/report/fault_words.h"
 #include "sim/scenario/places/regions.h"
 
 #include <stdlib.h>
 
 /* ---- Clients ---- */
 
-static void add_start(struct findings *findings, const struct analysis *analysis) {
-    if (cells_total(&analysis->cells.periods[NORMAL_PERIOD]).failed > 0 && analysis->cells.without_faults.share == 0) {
-        const sim_time started = course_started(analysis->run);
-        findings_add_detail(findings, FINDING_START_UP, "",
-                            phrase_of("requests fail while the system starts: it has no leader for the first %s. To "
-                                      "leave that time out: \"warmup\": \"%llds\"",
-                                      phrase_time(started).text, (long long)started / SIM_SECOND + 1));
+static void add_start(const struct run *run) {
+    if (cells_total(&run->analysis->cells.periods[NORMAL_PERIOD]).failed > 0 &&
+        run->analysis->cells.without_faults.share == 0) {
+        finding_add(run, (struct finding){.kind = FINDING_START_UP, .time = course_started(run)});
     }
 }
 
@@ -29,20 +26,6 @@ static void add_start(struct findings *findings, const struct analysis *analysis
 
 /* Of several occurrences, the one that comes last in this list counts. */
 enum fault_fate { FATE_NOT_BEGUN, FATE_IDLE, FATE_AFTER_LOAD, FATE_LATE, FATE_AVOIDED, FATE_TOUCHED, FATE_UNFINISHED };
-
-/* Why a fault never began. */
-static struct phrase trigger_words(const struct fault_config *fault) {
-    if (fault->after_text != NULL) {
-        return phrase_of("no target completed \"%s\" while it waited", fault->after_text);
-    }
-    if (fault->on.message != NULL) {
-        return phrase_of("no message \"%s\" arrived in time", fault->on.message);
-    }
-    if (fault->on.is_call) {
-        return phrase_of("%s number %u did not come in time", fault_call_names[fault->on.call], fault->on.number);
-    }
-    return phrase_of("the run ended before it began");
-}
 
 /* Whether a target still gets its data at the end of the run. */
 static bool is_copied_to(const struct run *run, const struct fault_occurrence *occurrence) {
@@ -149,17 +132,10 @@ static enum fault_fate fate_of(const struct run *run, const struct fault_occurre
                                                                                                : FATE_TOUCHED;
 }
 
-static struct phrase fate_words(const struct fault_config *fault, enum fault_fate fate) {
-    switch (fate) {
-    case FATE_NOT_BEGUN:
-        return phrase_of("the fault \"%s\" affected nothing: %s", fault->name, trigger_words(fault).text);
-    case FATE_AFTER_LOAD:
-        return phrase_of("the fault \"%s\" met no request: let the clients go on, or expect only checks", fault->name);
-    case FATE_LATE:
-        return phrase_of("the run ends too soon after the fault \"%s\": increase \"duration\"", fault->name);
-    default:
-        return phrase_of("the fault \"%s\" affected nothing", fault->name);
-    }
+static enum finding_form form_of(enum fault_fate fate) {
+    static const enum finding_form forms[FATE_TOUCHED] = {
+        [FATE_NOT_BEGUN] = FOUND_NOT_BEGUN, [FATE_AFTER_LOAD] = FOUND_AFTER_LOAD, [FATE_LATE] = FOUND_TOO_LATE};
+    return forms[fate];
 }
 
 /* The scenario then says itself what the fault should touch, which may be nothing. */
@@ -174,7 +150,7 @@ static bool is_expected_fault(const struct scenario *scenario, const struct faul
 }
 
 /* Nobody has chosen the times of a random fault, nor the faults that a hunt has saved. */
-static void add_idle_faults(struct findings *findings, const struct run *run) {
+static void add_idle_faults(const struct run *run) {
     enum { MOST_NAMED = 3 };
     const struct scenario *scenario = run->scenario;
     uint8_t *fates = memory_new(scenario->fault_count, sizeof *fates);
@@ -188,27 +164,15 @@ static void add_idle_faults(struct findings *findings, const struct run *run) {
         const bool must_hit = !fault_is_random(fault) && scenario->results == 0 && !run->was_stopped &&
                               !(fates[i] <= FATE_IDLE && is_expected_fault(scenario, fault));
         if (fates[i] == FATE_UNFINISHED && unfinished++ < MOST_NAMED) {
-            findings_add(findings, &(struct run_finding){.kind = FINDING_UNFINISHED_FAULT,
-                                                         .subject = phrase_of("%s", fault->name)});
+            finding_add(run, (struct finding){.kind = FINDING_UNFINISHED_FAULT, .index = i});
         } else if (fates[i] < FATE_TOUCHED && must_hit && idle++ < MOST_NAMED) {
-            findings_add(findings, &(struct run_finding){
-                                       .kind = FINDING_IDLE_FAULT,
-                                       .subject = phrase_of("%s", fault->name),
-                                       .detail = fate_words(fault, (enum fault_fate)fates[i]),
-                                       .is_avoided = fates[i] == FATE_AVOIDED &&
-                                                     !finding_list_has(&scenario->allowed, FINDING_IDLE_FAULT)});
+            const bool is_avoided =
+                fates[i] == FATE_AVOIDED && !finding_list_has(&scenario->allowed, FINDING_IDLE_FAULT);
+            finding_add(run, (struct finding){FINDING_IDLE_FAULT, form_of((enum fault_fate)fates[i]), .index = i,
+                                              .is_avoided = is_avoided});
         }
     }
     free(fates);
-}
-
-bool occurrence_hits_system(const struct fault_occurrence *occurrence, const struct system_config *system) {
-    for (node_id node = system->first_node; node < system->first_node + system->nodes; node++) {
-        if (fault_hits_node(occurrence, node)) {
-            return true;
-        }
-    }
-    return false;
 }
 
 /* ---- Defaults that decide a result ---- */
@@ -225,7 +189,7 @@ static bool loses_node_of(const struct run *run, const struct system_config *sys
 }
 
 /* The clients of one library learn together. */
-static void add_idle_clients(struct findings *findings, const struct run *run, const struct workload_config *workload) {
+static void add_idle_clients(const struct run *run, const struct workload_config *workload) {
     const struct system_config *target = &run->scenario->systems[workload->target];
     const bool has_rate = workload->arrivals == ARRIVALS_POISSON || workload->arrivals == ARRIVALS_UNIFORM;
     const bool learns = route_learns(workload->policy.route) || workload->policy.avoid_down > 0;
@@ -234,11 +198,8 @@ static void add_idle_clients(struct findings *findings, const struct run *run, c
     }
     const bool is_idle = workload->clients > 1 && workload->rate > 0 && workload->rate <= workload->clients;
     if (is_idle && target->nodes > 1 && loses_node_of(run, target)) {
-        findings_add_detail(findings, FINDING_IDLE_CLIENTS, workload->name,
-                            phrase_of("each of the %s clients sends a request only every %s, and pays a failed attempt "
-                                      "to learn that its node is lost; fewer \"clients\" at this rate would do better",
-                                      phrase_count(workload->clients).text,
-                                      phrase_seconds(workload->clients / workload->rate).text));
+        finding_add(run, (struct finding){.kind = FINDING_IDLE_CLIENTS,
+                                          .index = (uint32_t)(workload - run->scenario->workloads)});
     }
 }
 
@@ -261,7 +222,7 @@ static uint32_t count_nearest_nodes(const struct network_config *network, const 
 }
 
 /* Equally near nodes only differ if one of them leads, or is lost. With two clients for each, no share is far off. */
-static void add_few_clients(struct findings *findings, const struct run *run, const struct workload_config *workload) {
+static void add_few_clients(const struct run *run, const struct workload_config *workload) {
     const struct network_config *network = &run->scenario->network;
     const struct system_config *target = &run->scenario->systems[workload->target];
     if (!workload->policy.takes_turns || workload->policy.route != ROUTE_NEAREST ||
@@ -276,22 +237,20 @@ static void add_few_clients(struct findings *findings, const struct run *run, co
         const uint32_t region = regions != NULL ? regions[first] : CONFIG_NO_REGION;
         const uint32_t clients = next - first, nodes = count_nearest_nodes(network, target, region);
         if (clients != nodes && clients < 2 * nodes && nodes > 1) {
-            const struct phrase where = phrase_of(" in %s", regions != NULL ? region_place(network, region) : "");
-            findings_add_detail(findings, FINDING_FEW_CLIENTS, workload->name,
-                                phrase_of("%u client%s%s cannot share %u equally near nodes evenly", clients,
-                                          clients == 1 ? "" : "s", regions != NULL ? where.text : "", nodes));
+            finding_add(run, (struct finding){.kind = FINDING_FEW_CLIENTS,
+                                              .index = (uint32_t)(workload - run->scenario->workloads),
+                                              .crowd = {clients, nodes, region}});
             return;
         }
     }
 }
 
-void detect_scenario(const struct analysis *analysis, struct findings *findings) {
-    const struct run *run = analysis->run;
+void detect_scenario(const struct run *run) {
     const struct scenario *scenario = run->scenario;
-    add_start(findings, analysis);
-    add_idle_faults(findings, run);
+    add_start(run);
+    add_idle_faults(run);
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
-        add_idle_clients(findings, run, &scenario->workloads[i]);
-        add_few_clients(findings, run, &scenario->workloads[i]);
+        add_idle_clients(run, &scenario->workloads[i]);
+        add_few_clients(run, &scenario->workloads[i]);
     }
 }

@@ -22,12 +22,11 @@ static sim_time longest_failover(const struct scenario *scenario) {
 }
 
 /* The period's only fault, if that takes nodes down in a system that is normal until then; otherwise NULL. */
-static const struct fault_occurrence *find_loss(const struct analysis *analysis, uint32_t period) {
-    const struct run *run = analysis->run;
-    const struct interval time = analysis->cells.periods[period].time;
+static const struct fault_occurrence *find_loss(const struct run *run, uint32_t period) {
+    const struct interval time = run->analysis->cells.periods[period].time;
     const struct fault_occurrence *loss = NULL;
     for (uint32_t i = 1; i < period; i++) {
-        if (!isfinite(analysis->cells.periods[i].recovery_s)) {
+        if (!isfinite(run->analysis->cells.periods[i].recovery_s)) {
             return NULL;
         }
     }
@@ -85,45 +84,43 @@ static bool is_said_to_be_fatal(const struct run *run, const struct fault_occurr
     return false;
 }
 
-/* "": the period agrees with the limit, or does not tell. */
-static struct phrase find_contradiction(const struct analysis *analysis, const struct fault_occurrence *loss,
-                                        const struct survival_limit *limit, uint32_t period, enum access access) {
-    const struct run *run = analysis->run;
-    const struct cell cell = cells_sum(&analysis->cells.periods[period], UINT32_MAX, (int)access);
-    const struct cell normal = cells_sum(&analysis->cells.periods[NORMAL_PERIOD], UINT32_MAX, (int)access);
-    const char *noun = analysis->setting.nouns[access].text;
+enum contradiction { AGREES, IS_NOT_SERVED, IS_SERVED };
+
+/* AGREES also if the period does not tell. */
+static enum contradiction find_contradiction(const struct run *run, const struct fault_occurrence *loss,
+                                             const struct survival_limit *limit, uint32_t period, enum access access) {
+    const struct cell cell = cells_sum(&run->analysis->cells.periods[period], UINT32_MAX, (int)access);
+    const struct cell normal = cells_sum(&run->analysis->cells.periods[NORMAL_PERIOD], UINT32_MAX, (int)access);
     if (!limit->is_known || cell.settled_asked < LEAST_REQUESTS || cell_failed_share(&normal) > MANY_FAILURES) {
-        return (struct phrase){""};
+        return AGREES;
     }
     if (cell.settled_failed >= (1 - HARDLY_ANY) * cell.settled_asked && is_said_to_be_survived(run, loss, limit)) {
-        return phrase_of("%ss are not served", noun);
+        return IS_NOT_SERVED;
     }
     const bool is_spread = run->scenario->systems[run->scenario->workloads[0].target].model->is_spread;
     if (cell.settled_failed <= HARDLY_ANY * cell.settled_asked && !is_spread && is_said_to_be_fatal(run, loss, limit)) {
-        return phrase_of("%ss are served", noun);
+        return IS_SERVED;
     }
-    return (struct phrase){""};
+    return AGREES;
 }
 
-void detect_survival(const struct analysis *analysis, struct findings *findings) {
-    const struct scenario *scenario = analysis->run->scenario;
+void detect_survival(const struct run *run) {
+    const struct scenario *scenario = run->scenario;
     const struct fault_periods periods = periods_find(scenario);
     for (uint32_t period = 1; period <= periods.count && scenario->workload_count > 0; period++) {
         const struct fault_occurrence *loss =
-            analysis->cells.periods[period].has_happened ? find_loss(analysis, period) : NULL;
+            run->analysis->cells.periods[period].has_happened ? find_loss(run, period) : NULL;
         if (loss == NULL) {
             continue;
         }
         const struct survival survival = survival_of(scenario);
         for (int access = ACCESS_COUNT; access-- > 0;) {
-            const struct phrase seen =
-                find_contradiction(analysis, loss, &survival.of[access], period, (enum access)access);
-            if (seen.text[0] != '\0') {
-                findings_add_detail(findings, FINDING_SURVIVAL_DIFFERS, "",
-                                    phrase_of("%s %s, although the handler plan_survival of %s gives \"%s\"", seen.text,
-                                              periods_describe(scenario, &periods, period - 1).during.text,
-                                              scenario->systems[scenario->workloads[0].target].model->name,
-                                              survival_words(scenario, &survival).text));
+            const enum contradiction seen =
+                find_contradiction(run, loss, &survival.of[access], period, (enum access)access);
+            if (seen != AGREES) {
+                finding_add(run,
+                            (struct finding){FINDING_SURVIVAL_DIFFERS, seen == IS_SERVED ? FOUND_SURVIVES : FOUND_PLAIN,
+                                             .index = period - 1, .requests = access});
                 return;
             }
         }

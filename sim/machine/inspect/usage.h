@@ -42,4 +42,7 @@ void cluster_tell_links(const struct cluster *cluster, void (*tell)(void *contex
 void cluster_tell_usage(const struct cluster *cluster, node_id id,
                         void (*tell)(void *context, const char *name, uint32_t number, double share), void *context);
 
+/* Begins the name of a pool of connections. A model that keeps such a pool itself names it in the same way. */
+#define USAGE_POOL_PREFIX "pool for "
+
 #endif

@@ -1,8 +1,8 @@
 #include "sim/report/causes/period_cause.h"
 
 #include "sim/analysis/requests.h"
+#include "sim/diagnose/suspected_cause.h"
 #include "sim/measure/time/interval.h"
-#include "sim/report/causes/suspected_cause.h"
 #include "sim/report/fault_words.h"
 #include "sim/report/story/model_story.h"
 #include "sim/run/words/names.h"

@@ -1,5 +1,5 @@
 /* Findings as JSON, for scripts and for stored results. */
-#include "sim/judge/findings/finding.h"
+#include "sim/report/findings/finding_list.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,29 +22,29 @@ static void put_if_set(struct json_writer *json, const char *key, bool is_set) {
 
 void run_finding_put(const struct run_finding *finding, uint64_t runs, struct json_writer *json) {
     json_begin_object(json, NULL);
-    json_put_string(json, "name", finding_kinds[finding->kind].name);
-    json_put_string(json, "level", finding_level_names[finding->level]);
+    json_put_string(json, "name", finding_kinds[finding->fact.kind].name);
+    json_put_string(json, "level", finding_level_names[finding->fact.level]);
     put_sentence(finding, runs, "text", json);
     json_put_string(json, "subject", finding->subject.text);
     if (finding->subject_name.text[0] != '\0') {
         json_put_string(json, "subject_name", finding->subject_name.text);
     }
     json_put_string(json, "when", finding->when.text);
-    json_put_count(json, "period", finding->period);
-    if (finding_kinds[finding->kind].unit != FINDING_NO_VALUE) {
+    json_put_count(json, "period", finding->fact.period);
+    if (finding_kinds[finding->fact.kind].unit != FINDING_NO_VALUE) {
         json_put_number(json, "least", finding->least);
-        json_put_number(json, "most", finding->most);
-        json_put_bool(json, "is_bound", finding->is_bound);
+        json_put_number(json, "most", finding->fact.value);
+        json_put_bool(json, "is_bound", finding->fact.is_bound);
     }
     json_put_string(json, "detail", finding->detail.text);
     json_put_bool(json, "details_differ", finding->details_differ);
     put_if_set(json, "subjects_differ", finding->subjects_differ);
-    put_if_set(json, "fails_alone", finding->fails_alone);
-    put_if_set(json, "is_of_aborts", finding->is_of_aborts);
-    put_if_set(json, "is_of_time", finding->is_of_time);
+    put_if_set(json, "fails_alone", finding->fact.fails_alone);
+    put_if_set(json, "is_of_aborts", finding->fact.is_of_aborts);
+    put_if_set(json, "is_of_time", finding->fact.is_of_time);
     put_if_set(json, "is_told_by_detail", finding->is_told_by_detail);
-    if (finding->about[0] != '\0') {
-        json_put_string(json, "about", finding->about);
+    if (finding->fact.about[0] != '\0') {
+        json_put_string(json, "about", finding->fact.about);
     }
     if (finding->limit.setting[0] != '\0') {
         json_begin_object(json, "limit");
@@ -72,8 +72,8 @@ void findings_put_alarms(const struct findings *findings, enum verdict verdict, 
     json_begin_array(json, "alarms");
     for (uint32_t i = 0; i < findings->count && verdict != VERDICT_VIOLATED; i++) {
         const struct run_finding *it = &findings->items[i];
-        const bool is_slight = it->kind == FINDING_FAILS_WITHOUT_FAULT && it->most <= alarming_failures;
-        if (finding_kinds[it->kind].is_alarm && !is_slight) {
+        const bool is_slight = it->fact.kind == FINDING_FAILS_WITHOUT_FAULT && it->fact.value <= alarming_failures;
+        if (finding_kinds[it->fact.kind].is_alarm && !is_slight) {
             put_sentence(it, findings->runs, NULL, json);
         }
     }
@@ -104,19 +104,33 @@ static struct finding_limit read_limit(const cJSON *from) {
     return limit;
 }
 
+/* A stored finding has only its words for these. */
+static void read_key(struct run_finding *finding) {
+    struct finding *fact = &finding->fact;
+    const char *subject = finding->subject.text;
+    fact->stops_all = fact->kind == FINDING_OUTAGE && text_is_same(subject, "request");
+    if (fact->kind == FINDING_UNDECIDED && finding->detail.text[0] == '\0') {
+        fact->form = FOUND_NO_EVIDENCE;
+    } else if (fact->kind == FINDING_UNDECIDED && text_is_same(subject, "the largest fan-out")) {
+        fact->form = FOUND_NO_CELEBRITY;
+    } else if (fact->kind == FINDING_WORK_LOST && text_is_same(subject, "messages")) {
+        fact->form = FOUND_MESSAGES;
+    }
+}
+
 bool run_finding_read(const cJSON *from, struct run_finding *finding) {
     const struct phrase level = read_text(from, "level");
-    *finding = (struct run_finding){.kind = finding_kind_named(read_text(from, "name").text),
+    *finding = (struct run_finding){.fact.kind = finding_kind_named(read_text(from, "name").text),
                                     .subject = read_text(from, "subject"),
                                     .subject_name = read_text(from, "subject_name"),
                                     .when = read_text(from, "when"),
-                                    .period = (uint32_t)read_number(from, "period", UINT32_MAX),
+                                    .fact.period = (uint32_t)read_number(from, "period", UINT32_MAX),
                                     .least = read_number(from, "least", LARGEST),
-                                    .most = read_number(from, "most", LARGEST),
-                                    .is_bound = cJSON_IsTrue(json_get(from, "is_bound")),
-                                    .fails_alone = cJSON_IsTrue(json_get(from, "fails_alone")),
-                                    .is_of_aborts = cJSON_IsTrue(json_get(from, "is_of_aborts")),
-                                    .is_of_time = cJSON_IsTrue(json_get(from, "is_of_time")),
+                                    .fact.value = read_number(from, "most", LARGEST),
+                                    .fact.is_bound = cJSON_IsTrue(json_get(from, "is_bound")),
+                                    .fact.fails_alone = cJSON_IsTrue(json_get(from, "fails_alone")),
+                                    .fact.is_of_aborts = cJSON_IsTrue(json_get(from, "is_of_aborts")),
+                                    .fact.is_of_time = cJSON_IsTrue(json_get(from, "is_of_time")),
                                     .is_told_by_detail = cJSON_IsTrue(json_get(from, "is_told_by_detail")),
                                     .detail = read_text(from, "detail"),
                                     .limit = read_limit(json_get(from, "limit")),
@@ -124,14 +138,16 @@ bool run_finding_read(const cJSON *from, struct run_finding *finding) {
                                     .subjects_differ = cJSON_IsTrue(json_get(from, "subjects_differ")),
                                     .runs = (uint64_t)read_number(from, "runs", LARGEST),
                                     .seed = read_seed(from)};
-    snprintf(finding->about, sizeof finding->about, "%.*s", FINDING_NAME_BYTES - 1, read_text(from, "about").text);
-    if (finding->kind == FINDING_KINDS && read_text(from, "text").text[0] != '\0') {
+    snprintf(finding->fact.about, sizeof finding->fact.about, "%.*s", FINDING_NAME_BYTES - 1,
+             read_text(from, "about").text);
+    if (finding->fact.kind == FINDING_KINDS && read_text(from, "text").text[0] != '\0') {
         const struct phrase text = read_text(from, "text");
         *finding = (struct run_finding){
-            .kind = FINDING_STORED, .subject = text, .detail = text, .runs = finding->runs, .seed = finding->seed};
+            .fact.kind = FINDING_STORED, .subject = text, .detail = text, .runs = finding->runs, .seed = finding->seed};
     }
-    while (finding->level < FINDING_LEVELS && strcmp(finding_level_names[finding->level], level.text) != 0) {
-        finding->level++;
+    while (finding->fact.level < FINDING_LEVELS && strcmp(finding_level_names[finding->fact.level], level.text) != 0) {
+        finding->fact.level++;
     }
-    return finding->kind < FINDING_KINDS && finding->level < FINDING_LEVELS;
+    read_key(finding);
+    return finding->fact.kind < FINDING_KINDS && finding->fact.level < FINDING_LEVELS;
 }

@@ -1,5 +1,5 @@
 /* Findings in words. Every format prints these same sentences. */
-#include "sim/judge/findings/finding.h"
+#include "sim/report/findings/finding_list.h"
 #include "sim/report/template.h"
 
 #include <ctype.h>
@@ -20,9 +20,9 @@ static struct phrase number_words(enum finding_unit unit, double value) {
 
 /* "409", "136 to 409", "at least 14 s" */
 static void add_value(const struct run_finding *finding, struct text *out) {
-    const enum finding_unit unit = finding_kinds[finding->kind].unit;
-    const struct phrase least = number_words(unit, finding->least), most = number_words(unit, finding->most);
-    if (finding->is_bound) {
+    const enum finding_unit unit = finding_kinds[finding->fact.kind].unit;
+    const struct phrase least = number_words(unit, finding->least), most = number_words(unit, finding->fact.value);
+    if (finding->fact.is_bound) {
         text_add(out, "at least ");
     }
     if (strcmp(least.text, most.text) != 0 && !finding->subjects_differ) {
@@ -43,14 +43,14 @@ static void add_field(const void *context, const char *field, struct text *out) 
 }
 
 void finding_add_sentence(const struct run_finding *finding, uint64_t runs, struct text *out) {
-    const char *sentence = finding_kinds[finding->kind].sentence, *detail = finding->detail.text;
+    const char *sentence = finding_kinds[finding->fact.kind].sentence, *detail = finding->detail.text;
     if (finding->is_told_by_detail) {
         sentence = NULL;
     }
     if (sentence != NULL) {
-        template_add(sentence, finding->most == 1, add_field, finding, out);
+        template_add(sentence, finding->fact.value == 1, add_field, finding, out);
     } else if (detail[0] == '\0') { /* a stored finding may lack it */
-        detail = finding_kinds[finding->kind].name;
+        detail = finding_kinds[finding->fact.kind].name;
     }
     if (detail[0] != '\0') {
         text_add(out, "%s%s", sentence != NULL ? ": " : "", detail);
@@ -82,14 +82,14 @@ struct phrase finding_words(const struct run_finding *finding) {
 }
 
 void finding_add_line(const struct run_finding *finding, uint64_t runs, struct text *out) {
-    text_add(out, "%s %s: ", finding_level_names[finding->level], finding_kinds[finding->kind].name);
+    text_add(out, "%s %s: ", finding_level_names[finding->fact.level], finding_kinds[finding->fact.kind].name);
     finding_add_with_limit(finding, runs, out);
     text_add(out, "\n");
 }
 
 void findings_add_lines(const struct findings *findings, struct text *out) {
     for (uint32_t i = 0; i < findings->count; i++) {
-        if (findings->items[i].kind != FINDING_VIOLATED) { /* the caller shows it with its counterexample */
+        if (findings->items[i].fact.kind != FINDING_VIOLATED) { /* the caller shows it with its counterexample */
             finding_add_line(&findings->items[i], findings->runs, out);
         }
     }

@@ -1,7 +1,8 @@
 #include "sim/report/story/service_story.h"
 
 #include "sim/base/memory.h"
-#include "sim/judge/findings/missing.h"
+#include "sim/report/findings/missing.h"
+#include "sim/report/period_words.h"
 
 #include <assert.h>
 #include <math.h>
@@ -43,7 +44,7 @@ static void add_effect(const struct run_account *account, uint32_t period, struc
     for (size_t i = 0; i < sizeof effects / sizeof effects[0]; i++) {
         for (uint32_t k = 0; k < account->findings.count; k++) {
             const struct run_finding *it = &account->findings.items[k];
-            if (it->kind == effects[i].kind && it->period == period) {
+            if (it->fact.kind == effects[i].kind && it->fact.period == period) {
                 const struct phrase words = phrase_of("users in %s %s", it->subject.text, effects[i].words);
                 struct story_line *line = add_line(lines, time.from, with_detail(words, it->detail.text));
                 line->is_fault = true;
@@ -63,9 +64,8 @@ static void add_outage(const struct run *run, const struct period_cells *period,
             const struct phrase length =
                 it->is_open ? phrase_of("from now on") : phrase_of("for %s", phrase_seconds(it->length_s).text);
             const struct phrase words = phrase_of("no %s succeeds %s", nouns[kind], length.text);
-            add_line(lines, time_of(it->from_s),
-                     with_detail(words, missing_in_outage(run, it, kind, &(bool){false}).text))
-                ->until = it->is_open ? run->ended : time_of(it->from_s + it->length_s);
+            add_line(lines, time_of(it->from_s), with_detail(words, missing_in_outage(run, it, kind).text))->until =
+                it->is_open ? run->ended : time_of(it->from_s + it->length_s);
             return;
         }
     }

@@ -1,7 +1,10 @@
 #include "sim/report/story/steps_words.h"
 
 #include "sim/format/describe.h"
+#include "sim/report/story/story.h"
 #include "sim/run/transcript/step_words.h"
+
+#include <inttypes.h>
 
 struct phrase causes_heading(const struct run *run, const struct causes *causes) {
     const struct phrase topic = causes_topic_words(run, causes);
@@ -78,4 +81,29 @@ void causes_add_lines(const struct run *run, const struct causes *causes, const 
                  causes->left_out == 1 ? " is" : "s are");
     }
     text_add(out, "  all steps: %s --transcript %s\n", replay, causes_transcript_choice(causes).text);
+}
+
+struct phrase causes_topic_words(const struct run *run, const struct causes *causes) {
+    const struct topic *topic = &causes->topic;
+    if (topic->has_key) {
+        return phrase_of("%s %" PRIu64, measures_has_kind(run->measures, OP_LOAD) ? "user" : "key", topic->key);
+    }
+    if (topic->has_slot) {
+        return phrase_of("slot %" PRIu64, topic->slot);
+    }
+    if (topic->has_term && causes->count > 0) {
+        return phrase_of("%s %" PRIu64, story_round_name(run->scenario, causes->steps[0]->node), topic->term);
+    }
+    return (struct phrase){""};
+}
+
+struct phrase causes_transcript_choice(const struct causes *causes) {
+    if (causes->topic.has_key) {
+        return phrase_of("key=%" PRIu64, causes->topic.key);
+    }
+    assert(causes->count > 0);
+    const sim_time from = causes->steps[0]->at / SIM_MILLISECOND;
+    const sim_time until = causes->steps[causes->count - 1]->at / SIM_MILLISECOND + 1;
+    return phrase_of("%" PRId64 ".%03" PRId64 "s-%" PRId64 ".%03" PRId64 "s", from / 1000, from % 1000, until / 1000,
+                     until % 1000);
 }

@@ -14,4 +14,10 @@ struct phrase causes_retry_words(const struct causes *causes);
 void causes_add_lines(const struct run *run, const struct causes *causes, const char *replay, size_t columns,
                       struct text *out);
 
+/* "key 3", "slot 17", "term 2"; "": it has no topic. */
+struct phrase causes_topic_words(const struct run *run, const struct causes *causes);
+
+/* The value of `run --transcript` that shows all steps. */
+struct phrase causes_transcript_choice(const struct causes *causes);
+
 #endif

@@ -1,10 +1,10 @@
 #include "sim/report/story/story.h"
 
+#include "sim/analysis/lagging_nodes.h"
 #include "sim/analysis/time_series.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/machine/family.h"
-#include "sim/report/causes/lagging_nodes.h"
 #include "sim/report/fault_words.h"
 #include "sim/report/reasons.h"
 #include "sim/report/story/deed_story.h"

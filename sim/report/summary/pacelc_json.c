@@ -1,10 +1,9 @@
 /* The numbers of PACELC as a summary shows them. */
-#include "sim/judge/pacelc.h"
+#include "sim/report/summary/pacelc_json.h"
 
 #include "sim/check/checks.h"
 #include "sim/format/json.h"
 #include "sim/measure/feeds/pages.h"
-#include "sim/report/summary/pacelc_json.h"
 #include "sim/statistics/statistics.h"
 
 #include <math.h>

@@ -2,7 +2,7 @@
 #ifndef SIM_SEARCH_CURE_AIM_H
 #define SIM_SEARCH_CURE_AIM_H
 
-#include "sim/analysis/service/setting.h"
+#include "sim/run/setting.h"
 #include "sim/scenario/scenario.h"
 
 struct aimed_faults {

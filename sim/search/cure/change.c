@@ -220,7 +220,7 @@ static void add_limit_of_clients(const struct callers *callers, const struct run
     struct arena *arena = callers->changes->arena;
     const char *key = finding->limit.parameter;
     const bool is_deadline = text_is_same(key, "deadline"), is_count = text_is_same(key, "retries.attempts");
-    for (int step = 0; step < LIMIT_VALUES && !(is_deadline && finding->kind == FINDING_VIOLATED); step++) {
+    for (int step = 0; step < LIMIT_VALUES && !(is_deadline && finding->fact.kind == FINDING_VIOLATED); step++) {
         const int64_t value = change_limit_value(&finding->limit, step);
         const char *text = is_count ? arena_format(arena, "%lld", (long long)value) : change_time(arena, value);
         struct change change = change_clients(callers, key, text, step);
@@ -291,8 +291,8 @@ static void add_clients(struct changes *changes, const struct workload_config *w
 static struct finding_limit limit_of_stalls(const struct scenario *scenario, const struct run_finding *finding) {
     const double syncs = 4;
     struct finding_limit limit = finding->limit;
-    const bool is_of_timeout =
-        finding->kind == FINDING_SLOW_SYNCS || (finding->kind == FINDING_NEEDLESS_FAILOVER && limit.helping == 0);
+    const bool is_of_timeout = finding->fact.kind == FINDING_SLOW_SYNCS ||
+                               (finding->fact.kind == FINDING_NEEDLESS_FAILOVER && limit.helping == 0);
     for (uint32_t i = 0; i < scenario->system_count && is_of_timeout; i++) {
         const struct system_config *system = &scenario->systems[i];
         const struct model_trait *trait = traits_next(
@@ -323,7 +323,7 @@ void changes_add_all(struct changes *changes, const struct scenario *scenario, c
         add_clients(changes, &scenario->workloads[i], cJSON_GetArrayItem(json_get(written, "workloads"), (int)i),
                     has_limit ? finding : NULL);
     }
-    if (finding->kind == FINDING_SLOW_SYNCS) {
+    if (finding->fact.kind == FINDING_SLOW_SYNCS) {
         changes_add_new_disks(changes, scenario);
     }
     restate_changes(changes, scenario);

@@ -4,7 +4,7 @@
 #define SIM_SEARCH_CURE_CHANGE_H
 
 #include "sim/format/json.h"
-#include "sim/judge/findings/finding.h"
+#include "sim/report/findings/finding_list.h"
 #include "sim/scenario/scenario.h"
 
 enum { CHANGE_MOST_STEPS = 2, CHANGE_MOST_HALVES = 20 };

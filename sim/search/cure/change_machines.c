@@ -1,7 +1,7 @@
 /* Changes of a system's machines: it moves a node, spreads the nodes, adds some, or adds cores. */
 #include "sim/search/cure/change.h"
 
-#include "sim/analysis/service/setting.h"
+#include "sim/run/setting.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/places/cables.h"
 #include "sim/scenario/places/regions.h"

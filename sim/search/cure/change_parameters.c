@@ -2,7 +2,7 @@
  * Shares and distributions stay as they are: they describe what happens to a system, and are not its settings. */
 #include "sim/search/cure/change.h"
 
-#include "sim/analysis/service/setting.h"
+#include "sim/run/setting.h"
 #include "sim/scenario/common_name.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/model_traits.h"

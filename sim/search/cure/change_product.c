@@ -58,9 +58,9 @@ static bool has_same_sets(const struct change *one, const struct change *other) 
     return is_same;
 }
 
-enum outcome { IS_INVALID, CHANGES_NOTHING, CHANGES_SYSTEM };
+enum change_outcome { IS_INVALID, CHANGES_NOTHING, CHANGES_SYSTEM };
 
-static enum outcome find_outcome(const struct product_tuning *it, const struct change *change) {
+static enum change_outcome find_outcome(const struct product_tuning *it, const struct change *change) {
     struct scenario *changed = derive_from_origin(it->scenario, change->sets, change->set_count);
     if (changed == NULL) {
         return IS_INVALID;
@@ -94,7 +94,7 @@ static void add_value(const struct product_tuning *it, const struct named_settin
                       bool is_amount) {
     struct arena *arena = it->changes->arena;
     struct change change = begin_change(it, setting, value, size, is_amount);
-    enum outcome outcome = find_outcome(it, &change);
+    enum change_outcome outcome = find_outcome(it, &change);
     if (outcome != CHANGES_SYSTEM && setting->rule.needs != NULL) {
         cJSON *needed = cJSON_Parse(arena_format(arena, "{%s}", setting->rule.needs));
         assert(needed != NULL && needed->child != NULL);

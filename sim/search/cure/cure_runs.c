@@ -61,8 +61,8 @@ struct scenario *cure_search_apply(const struct cure_search *search, const struc
     if (changed != NULL && change != NULL && change->delay > 0) {
         changed = delay_faults(changed, change->delay);
     }
-    if (changed != NULL && search->goal.finding.kind == FINDING_VIOLATED &&
-        search->goal.finding.level != FINDING_NOTE) {
+    if (changed != NULL && search->goal.finding.fact.kind == FINDING_VIOLATED &&
+        search->goal.finding.fact.level != FINDING_NOTE) {
         changed->is_changed = search->goal.scenario->is_changed; /* or a missed "effect" would always hold */
     }
     return changed;
@@ -124,9 +124,9 @@ static struct run *judge_only(const struct scenario *scenario, int32_t expectati
     if (!outcome->holds) {
         describe_failure(run, outcome);
     }
-    if (outcome->failure[0] == '\0' && finding.kind != FINDING_KINDS) {
+    if (outcome->failure[0] == '\0' && finding.fact.kind != FINDING_KINDS) {
         snprintf(outcome->failure, sizeof outcome->failure, "%s", finding_words(&finding).text);
-        outcome->fingerprint = fingerprint_of_finding(finding.kind);
+        outcome->fingerprint = fingerprint_of_finding(finding.fact.kind);
     }
     if (expectation >= 0) {
         struct text value = {0};
@@ -156,15 +156,12 @@ static struct run *make_account(struct cure_search *search, const struct scenari
                                 struct cure_result *result) {
     const struct run_options options = {
         .is_one_of_many = true, .progress = is_small_enough, .progress_context = search};
-    const bool is_trial = !names_limits && !account_blames_no_fault(&search->goal.account.findings);
+    const bool is_trial = !names_limits && !findings_need_no_fault(&search->goal.account.findings);
     struct run *run =
         evaluate(scenario, &options,
                  &(struct evaluation_plan){.setting = &search->goal.setting,
                                            .control = is_trial ? CONTROL_IF_NEEDED : CONTROL_IF_AFFORDABLE});
-    if (names_limits) {
-        diagnose_limits(run);
-    }
-    run_report_take(run, &result->account);
+    run_report_take(run, names_limits ? diagnose_limits(run) : NULL, &result->account);
     result->cut_off = aim_cut_off_columns(&search->goal.setting, scenario);
     result->elections = run_leader_changes(run, scenario->workloads[0].target);
     result->early_faults = count_early_faults(run);

@@ -3,10 +3,11 @@
 #include "sim/analysis/design_facts.h"
 #include "sim/base/memory.h"
 #include "sim/check/progress/majority.h"
+#include "sim/diagnose/curable.h"
 #include "sim/host/stop.h"
-#include "sim/judge/findings/curable.h"
 #include "sim/measure/metric.h"
 #include "sim/report/expectation.h"
+#include "sim/report/findings/cure_hint.h"
 #include "sim/scenario/model_traits.h"
 #include "sim/search/cure/aim.h"
 #include "sim/search/cure/cure_runs.h"
@@ -609,7 +610,7 @@ static const struct run_finding *find_trouble(const struct cure_search *search) 
 
 /* The index of the expectation on a metric that the finding says is missed; -1: it says something else. */
 static int32_t find_missed_bound(const struct scenario *scenario, const struct run_finding *finding) {
-    for (uint32_t i = 0; i < scenario->expectation_count && finding->kind == FINDING_VIOLATED; i++) {
+    for (uint32_t i = 0; i < scenario->expectation_count && finding->fact.kind == FINDING_VIOLATED; i++) {
         struct text words = {0};
         expectation_words(&scenario->expectations[i], &words);
         const bool is_same = text_is_same(words.bytes, finding->subject.text);
@@ -684,7 +685,7 @@ static enum cure_obstacle find_goal(struct cure_search *search) {
         goal->finding.limit = (struct finding_limit){.owner = 0}; /* a greater one has only dodged the bug */
         return CURE_BROKEN_RULE;
     }
-    goal->needs_trade = curable_is_beyond_any_design(goal->scenario, &goal->finding);
+    goal->needs_trade = curable_is_beyond_any_design(goal->scenario, &goal->finding.fact);
     return goal->needs_trade ? CURE_PARTITION : CURE_NO_OBSTACLE;
 }
 

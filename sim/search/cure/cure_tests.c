@@ -74,7 +74,7 @@ bool cure_count_seeds(struct cure_search *search) {
 
 static bool has_unseen_warning(const struct findings *seen, const struct findings *findings) {
     for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
-        if (it->level != FINDING_NOTE && findings_find_alike(seen, it) == NULL) {
+        if (it->fact.level != FINDING_NOTE && findings_find_alike(seen, it) == NULL) {
             return true;
         }
     }
@@ -183,7 +183,7 @@ static void test_aims(struct cure_search *search, struct tried_change *tried) {
         const struct cure_result *result = &runs[i].result;
         const struct run_finding *left =
             result->exists ? judge_aimed_run(goal, &result->account, result->cut_off) : NULL;
-        const bool is_less = left != NULL && (left->kind == goal->finding.kind || !cures) &&
+        const bool is_less = left != NULL && (left->fact.kind == goal->finding.fact.kind || !cures) &&
                              symptom_is_lower(goal->symptom, result->symptom);
         const double miss = cure_result_miss(goal, result);
         tried->aims += result->exists && (left == NULL || is_less);

@@ -2,8 +2,8 @@
 
 #include "sim/analysis/design_facts.h"
 #include "sim/check/progress/majority.h"
+#include "sim/diagnose/curable.h"
 #include "sim/diagnose/limiting_setting.h"
-#include "sim/judge/findings/curable.h"
 #include "sim/measure/clients/loss.h"
 #include "sim/run/checks/claimed.h"
 #include "sim/scenario/model_traits.h"
@@ -18,7 +18,7 @@
 static const struct judgement cured = {.effect = CHANGE_CURES, .kind = FINDING_KINDS};
 
 static struct judgement judge_by(enum change_effect effect, const struct run_finding *finding) {
-    return (struct judgement){effect, finding_words(finding), finding->kind};
+    return (struct judgement){effect, finding_words(finding), finding->fact.kind};
 }
 
 static struct phrase add_name(struct phrase names, const char *name) {
@@ -27,16 +27,16 @@ static struct phrase add_name(struct phrase names, const char *name) {
 
 /* A cure leaves none of these. */
 static bool is_serious(const struct run_finding *finding) {
-    return finding->level < FINDING_WARNING ||
-           (finding->level == FINDING_WARNING && finding_kinds[finding->kind].rules_out);
+    return finding->fact.level < FINDING_WARNING ||
+           (finding->fact.level == FINDING_WARNING && finding_kinds[finding->fact.kind].rules_out);
 }
 
 /* ---- Guarantees ---- */
 
 /* Stale reads do not show that anybody needs linearizability. */
 static bool is_demanded_by(const struct cure_goal *goal, const struct run_finding *finding, const struct check *check) {
-    const bool is_optional = finding->kind == FINDING_STALE_READS && !curable_is_expected(goal->scenario, check);
-    return !is_optional && curable_refutes(finding, check);
+    const bool is_optional = finding->fact.kind == FINDING_STALE_READS && !curable_is_expected(goal->scenario, check);
+    return !is_optional && curable_refutes(&finding->fact, check);
 }
 
 static bool is_needed(const struct cure_goal *goal, const struct check *check) {
@@ -166,9 +166,10 @@ static struct judgement judge_drawbacks(const struct cure_goal *goal, const stru
 }
 
 static bool is_about_loss(const struct run_finding *finding) {
-    return finding->kind == FINDING_COPIES_DESTROYED || finding->kind == FINDING_WORK_LOST ||
-           phrase_ends_with(finding->about, ".lost") || curable_refutes(finding, check_find("no-lost-writes")) ||
-           curable_refutes(finding, check_find("at-least-once"));
+    return finding->fact.kind == FINDING_COPIES_DESTROYED || finding->fact.kind == FINDING_WORK_LOST ||
+           phrase_ends_with(finding->fact.about, ".lost") ||
+           curable_refutes(&finding->fact, check_find("no-lost-writes")) ||
+           curable_refutes(&finding->fact, check_find("at-least-once"));
 }
 
 /* Whether some system has fewer copies than before, and at most so many. */
@@ -223,16 +224,16 @@ uint32_t judge_unserved(const struct cure_goal *goal, const struct period_cells 
  * some regions are served, and the others not at all. */
 static bool still_denies_service(const struct cure_goal *goal, const struct run_cells *cells) {
     const struct run_finding *finding = &goal->finding;
-    const struct period_cells *before = &goal->account.cells.periods[finding->period];
-    const struct period_cells *after = &cells->periods[finding->period];
+    const struct period_cells *before = &goal->account.cells.periods[finding->fact.period];
+    const struct period_cells *after = &cells->periods[finding->fact.period];
     for (uint32_t region = 0; region < goal->setting.region_count; region++) {
         for (int access = 0; access < ACCESS_COUNT; access++) {
             const struct cell *cell = &after->cells[region][access];
-            if (is_served_in_the_end(cell) || (finding->kind == FINDING_OUTAGE && cell->is_cut_off)) {
+            if (is_served_in_the_end(cell) || (finding->fact.kind == FINDING_OUTAGE && cell->is_cut_off)) {
                 continue;
             }
-            const bool is_meant = (finding->unserved >> access & 1) != 0;
-            if (is_meant && (finding->kind == FINDING_OUTAGE || is_unserved(&before->cells[region][access]))) {
+            const bool is_meant = (finding->fact.unserved >> access & 1) != 0;
+            if (is_meant && (finding->fact.kind == FINDING_OUTAGE || is_unserved(&before->cells[region][access]))) {
                 return true;
             }
         }
@@ -242,7 +243,7 @@ static bool still_denies_service(const struct cure_goal *goal, const struct run_
 
 /* An outage also ends if only some partitions are served, while requests for the others wait as long as before. */
 static bool still_holds_requests(const struct cure_goal *goal, const struct run_cells *cells) {
-    const struct period_cells *after = &cells->periods[goal->finding.period];
+    const struct period_cells *after = &cells->periods[goal->finding.fact.period];
     for (uint32_t region = 0; region < goal->setting.region_count; region++) {
         for (int access = 0; access < ACCESS_COUNT; access++) {
             const struct cell *cell = &after->cells[region][access];
@@ -281,7 +282,7 @@ static bool serves_fewer(const struct cure_goal *goal, const struct run_cells *c
 
 static bool denies_service_in(const struct findings *findings, uint32_t period) {
     for (uint32_t i = 0; i < findings->count; i++) {
-        if (finding_kinds[findings->items[i].kind].denies_service && findings->items[i].period == period) {
+        if (finding_kinds[findings->items[i].fact.kind].denies_service && findings->items[i].fact.period == period) {
             return true;
         }
     }
@@ -292,23 +293,24 @@ static bool denies_service_in(const struct findings *findings, uint32_t period) 
  * limit on latency, for one, leaves out the requests that fail. */
 static bool is_paid_with_service(const struct cure_goal *goal, const struct run_account *account,
                                  const struct run_finding *finding, bool is_own_seed) {
-    if (!finding_kinds[finding->kind].denies_service || judge_needed_guarantees(goal).text[0] != '\0') {
+    if (!finding_kinds[finding->fact.kind].denies_service || judge_needed_guarantees(goal).text[0] != '\0') {
         return false;
     }
-    if (goal->finding.kind == FINDING_OUTAGE && finding->period == goal->finding.period &&
-        fails_connected_clients(goal, &account->cells.periods[finding->period])) {
+    if (goal->finding.fact.kind == FINDING_OUTAGE && finding->fact.period == goal->finding.fact.period &&
+        fails_connected_clients(goal, &account->cells.periods[finding->fact.period])) {
         return true;
     }
-    const bool is_new = !denies_service_in(&goal->account.findings, finding->period);
-    const bool is_of_goal = goal->finding.kind == FINDING_VIOLATED || goal->finding.period == finding->period;
-    return serves_fewer(goal, &account->cells, finding->period) || (is_own_seed && is_new && is_of_goal);
+    const bool is_new = !denies_service_in(&goal->account.findings, finding->fact.period);
+    const bool is_of_goal =
+        goal->finding.fact.kind == FINDING_VIOLATED || goal->finding.fact.period == finding->fact.period;
+    return serves_fewer(goal, &account->cells, finding->fact.period) || (is_own_seed && is_new && is_of_goal);
 }
 
 /* ---- Runs ---- */
 
 const struct run_finding *judge_find_again(const struct cure_goal *goal, const struct findings *findings) {
     const struct run_finding *again = findings_find_alike(findings, &goal->finding);
-    return again != NULL && again->is_only_in_twin && !goal->finding.is_only_in_twin ? NULL : again;
+    return again != NULL && again->fact.is_only_in_control && !goal->finding.fact.is_only_in_control ? NULL : again;
 }
 
 /* These name the regions that they are about, so they can move. */
@@ -320,11 +322,11 @@ static bool is_of_regions(enum finding_kind kind) {
 /* A fault that hits nothing, and a timeout that a round trip can outlast, are no cure either. */
 static bool spoils_cure(const struct cure_goal *goal, const struct run_finding *finding) {
     const bool is_old = findings_find_alike(&goal->account.findings, finding) != NULL;
-    if (finding->kind == FINDING_IDLE_FAULT || finding->kind == FINDING_SHORT_TIMEOUT) {
+    if (finding->fact.kind == FINDING_IDLE_FAULT || finding->fact.kind == FINDING_SHORT_TIMEOUT) {
         return !is_old;
     }
-    if (curable_lacks_celebrity(finding) || /* judge_pool decides that over all seeds */
-        (goal->needs_trade && curable_refutes(finding, check_find("linearizable")))) {
+    if ((finding->fact.form == FOUND_NO_CELEBRITY) || /* judge_pool decides that over all seeds */
+        (goal->needs_trade && curable_refutes(&finding->fact, check_find("linearizable")))) {
         return false;
     }
     return is_serious(finding) && !(is_old && goal->is_named);
@@ -352,7 +354,7 @@ bool judge_is_harmless(const struct cure_goal *goal, const struct run_account *a
     const bool fails_more = account->cells.overall.share > goal->account.cells.overall.share / SYMPTOM_CLEARLY_LESS &&
                             account->cells.overall.share > NOTICED_FAILURES;
     const bool may_cost_service = is_about_loss(&goal->finding) || judge_needed_guarantees(goal).text[0] != '\0' ||
-                                  goal->finding.kind == FINDING_NEEDLESS_FAILOVER;
+                                  goal->finding.fact.kind == FINDING_NEEDLESS_FAILOVER;
     if (early_faults > goal->early_faults || misses_load(&goal->account.cells, &account->cells) ||
         (fails_more && !may_cost_service)) {
         return false;
@@ -370,21 +372,21 @@ bool judge_is_harmless(const struct cure_goal *goal, const struct run_account *a
 /* To ride out a stall, requests wait for the slow disk. A new disk makes the fault idle. */
 static bool is_price_of_stall(const struct cure_goal *goal, const struct change *change,
                               const struct run_finding *finding) {
-    if (finding->kind == FINDING_IDLE_FAULT) {
+    if (finding->fact.kind == FINDING_IDLE_FAULT) {
         return change->ends_stall;
     }
     const bool is_of_stalls =
-        goal->finding.kind == FINDING_SLOW_SYNCS || goal->finding.kind == FINDING_NEEDLESS_FAILOVER;
-    return is_of_stalls && change->is_of_limit && finding->period != NORMAL_PERIOD &&
-           finding_kinds[finding->kind].denies_service;
+        goal->finding.fact.kind == FINDING_SLOW_SYNCS || goal->finding.fact.kind == FINDING_NEEDLESS_FAILOVER;
+    return is_of_stalls && change->is_of_limit && finding->fact.period != NORMAL_PERIOD &&
+           finding_kinds[finding->fact.kind].denies_service;
 }
 
 struct judgement judge_run(const struct cure_goal *goal, const struct change *change, const struct run_account *account,
                            struct cure_symptom symptom, uint32_t early_faults, bool is_own_seed) {
     const struct findings *findings = &account->findings;
     const struct run_finding *again = judge_find_again(goal, findings);
-    const bool has_moved =
-        again != NULL && is_of_regions(again->kind) && !text_is_same(again->subject.text, goal->finding.subject.text);
+    const bool has_moved = again != NULL && is_of_regions(again->fact.kind) &&
+                           !text_is_same(again->subject.text, goal->finding.subject.text);
     const bool is_early = early_faults > goal->early_faults;
     const bool helps = symptom_is_lower(goal->symptom, symptom) && judge_is_harmless(goal, account, early_faults);
     const enum change_effect if_it_stays = helps ? CHANGE_HELPS : CHANGE_USELESS;
@@ -398,12 +400,12 @@ struct judgement judge_run(const struct cure_goal *goal, const struct change *ch
     }
     const struct run_finding *writes_down = findings_find(findings, FINDING_WRITES_DOWN);
     const bool gains_reads =
-        goal->needs_trade && goal->finding.kind == FINDING_REGION_DOWN && again == NULL && writes_down != NULL;
-    if (!gains_reads && finding_kinds[goal->finding.kind].denies_service &&
+        goal->needs_trade && goal->finding.fact.kind == FINDING_REGION_DOWN && again == NULL && writes_down != NULL;
+    if (!gains_reads && finding_kinds[goal->finding.fact.kind].denies_service &&
         still_denies_service(goal, &account->cells)) {
         return (struct judgement){if_it_stays, phrase_of("some of the same requests still fail"), FINDING_KINDS};
     }
-    if (goal->finding.kind == FINDING_OUTAGE && still_holds_requests(goal, &account->cells)) {
+    if (goal->finding.fact.kind == FINDING_OUTAGE && still_holds_requests(goal, &account->cells)) {
         return (struct judgement){if_it_stays, phrase_of("some requests still wait about as long"), FINDING_KINDS};
     }
     if (misses_load(&goal->account.cells, &account->cells)) {
@@ -423,10 +425,10 @@ struct judgement judge_run(const struct cure_goal *goal, const struct change *ch
             continue;
         }
         if (spoils_cure(goal, it)) { /* with trouble that was there before, it still helps */
-            return judge_by(it->level == FINDING_DOUBT ? CHANGE_USELESS : helps ? CHANGE_HELPS : CHANGE_FALSE, it);
+            return judge_by(it->fact.level == FINDING_DOUBT ? CHANGE_USELESS : helps ? CHANGE_HELPS : CHANGE_FALSE, it);
         }
         const bool is_new_risk =
-            it->kind == FINDING_SINGLE_POINT && findings_find_alike(&goal->account.findings, it) == NULL;
+            it->fact.kind == FINDING_SINGLE_POINT && findings_find_alike(&goal->account.findings, it) == NULL;
         if (judgement.effect == CHANGE_CURES && (is_new_risk || is_paid_with_service(goal, account, it, is_own_seed))) {
             judgement = judge_by(CHANGE_TRADE, it);
         }
@@ -436,7 +438,7 @@ struct judgement judge_run(const struct cure_goal *goal, const struct change *ch
 
 struct judgement judge_pool(const struct findings *pool, struct judgement so_far) {
     for (const struct run_finding *it = pool->items; it < pool->items + pool->count; it++) {
-        if (so_far.effect > CHANGE_FALSE && curable_lacks_celebrity(it) && it->runs == pool->runs) {
+        if (so_far.effect > CHANGE_FALSE && (it->fact.form == FOUND_NO_CELEBRITY) && it->runs == pool->runs) {
             return judge_by(CHANGE_FALSE, it);
         }
     }
@@ -451,8 +453,8 @@ static uint32_t find_unserved(const struct cure_goal *goal, const struct period_
 
 /* Whether the finding to cure is about the very clients that are cut off. Then a cure has to serve such clients. */
 static bool is_for_cut_off_clients(const struct cure_goal *goal) {
-    const uint32_t unserved = find_unserved(goal, &goal->account.cells.periods[goal->finding.period]);
-    return is_of_regions(goal->finding.kind) && (unserved & goal->cut_off) != 0;
+    const uint32_t unserved = find_unserved(goal, &goal->account.cells.periods[goal->finding.fact.period]);
+    return is_of_regions(goal->finding.fact.kind) && (unserved & goal->cut_off) != 0;
 }
 
 static bool fails_many(const struct cure_goal *goal, const struct period_cells *cells, uint32_t columns) {
@@ -469,23 +471,25 @@ const struct run_finding *judge_aimed_run(const struct cure_goal *goal, const st
                                           uint32_t cut_off) {
     const struct findings *findings = &account->findings;
     const struct run_finding *again = judge_find_again(goal, findings);
-    const enum finding_kind kind = goal->finding.kind;
+    const enum finding_kind kind = goal->finding.fact.kind;
     const uint32_t counted = is_for_cut_off_clients(goal) ? UINT32_MAX : ~cut_off;
     /* Only the metrics of a loss leave out clients. For another, the service of the other clients stands in. */
-    const bool counts_cut_off = again != NULL && !text_has_word(METRIC_RTO " " METRIC_RPO, goal->finding.about) &&
+    const bool counts_cut_off = again != NULL && !text_has_word(METRIC_RTO " " METRIC_RPO, goal->finding.fact.about) &&
                                 kind == FINDING_VIOLATED && (cut_off & ~goal->cut_off) != 0 &&
                                 judge_needed_guarantees(goal).text[0] == '\0';
     if (!finding_kinds[kind].denies_service && !counts_cut_off) {
         return again;
     }
     for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
-        if (!finding_kinds[it->kind].denies_service || (it->period != goal->finding.period && !counts_cut_off)) {
+        if (!finding_kinds[it->fact.kind].denies_service ||
+            (it->fact.period != goal->finding.fact.period && !counts_cut_off)) {
             continue;
         }
-        const struct period_cells *cells = &account->cells.periods[it->period];
+        const struct period_cells *cells = &account->cells.periods[it->fact.period];
         const bool is_of_share = kind == FINDING_REQUESTS_FAIL || kind == FINDING_CLIENTS_WAIT;
         const bool stays = it == again && (counted == UINT32_MAX || (is_of_share && fails_many(goal, cells, counted)));
-        const bool stops_counted = it->kind == FINDING_OUTAGE && cells_sum(cells, counted, OUTAGE_OF_ALL).asked > 0;
+        const bool stops_counted =
+            it->fact.kind == FINDING_OUTAGE && cells_sum(cells, counted, OUTAGE_OF_ALL).asked > 0;
         if (stays || stops_counted || (find_unserved(goal, cells) & counted) != 0) {
             return it;
         }

@@ -103,7 +103,7 @@ void cure_try_patience(struct cure_search *search) {
     const sim_time stall = longest_stall(scenario);
     const sim_time timeout = least_election_timeout(&scenario->systems[scenario->workloads[0].target]);
     if (timeout == 0 || stall < timeout || search->elections == 0 ||
-        !finding_kinds[search->goal.finding.kind].denies_service) {
+        !finding_kinds[search->goal.finding.fact.kind].denies_service) {
         return;
     }
     if (!try_timeout(search, stall, 2 * stall)) { /* a leader may step down after only half of the timeout */

@@ -4,14 +4,14 @@
 #include "sim/search/cure/cure_runs.h"
 
 #include "sim/check/progress/majority.h"
+#include "sim/diagnose/curable.h"
 #include "sim/host/workers.h"
-#include "sim/judge/findings/curable.h"
 #include "sim/scenario/derive.h"
 #include "sim/search/trial/excuse.h"
 
 static bool has_open_outage(const struct findings *findings) {
     for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
-        if (it->kind == FINDING_OUTAGE && it->is_bound) {
+        if (it->fact.kind == FINDING_OUTAGE && it->fact.is_bound) {
             return true;
         }
     }

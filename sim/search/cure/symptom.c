@@ -10,7 +10,7 @@
 enum symptom_source { FROM_METRIC, FROM_STOP, FROM_FAILURES, FROM_REGIONS, FROM_FINDING };
 
 static enum symptom_source source_of(const struct cure_goal *goal) {
-    switch (goal->finding.kind) {
+    switch (goal->finding.fact.kind) {
     case FINDING_PAUSE:
     case FINDING_OUTAGE:
         return FROM_STOP;
@@ -29,13 +29,14 @@ static enum symptom_source source_of(const struct cure_goal *goal) {
 /* A violated check has no figure, but the loss that violates it has. NULL: no finding has one for the goal. */
 static const struct run_finding *find_measured(const struct cure_goal *goal) {
     const struct findings *findings = &goal->account.findings;
-    if (goal->finding.kind != FINDING_VIOLATED) {
-        return finding_kinds[goal->finding.kind].unit != FINDING_NO_VALUE && goal->finding.most > 0 ? &goal->finding
-                                                                                                    : NULL;
+    if (goal->finding.fact.kind != FINDING_VIOLATED) {
+        return finding_kinds[goal->finding.fact.kind].unit != FINDING_NO_VALUE && goal->finding.fact.value > 0
+                   ? &goal->finding
+                   : NULL;
     }
     for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
-        const bool is_loss = it->kind == FINDING_WRITES_LOST || it->kind == FINDING_WORK_LOST;
-        if (is_loss && text_has_word(finding_kinds[it->kind].expected_by, goal->finding.about)) {
+        const bool is_loss = it->fact.kind == FINDING_WRITES_LOST || it->fact.kind == FINDING_WORK_LOST;
+        if (is_loss && text_has_word(finding_kinds[it->fact.kind].expected_by, goal->finding.fact.about)) {
             return it;
         }
     }
@@ -88,11 +89,11 @@ static struct cure_symptom measure_stop(const struct cure_goal *goal, const stru
 
 /* The failures of the clients and requests that were not served. */
 static double measure_same_clients(const struct cure_goal *goal, const struct period_cells *cells) {
-    const struct period_cells *before = &goal->account.cells.periods[goal->finding.period];
+    const struct period_cells *before = &goal->account.cells.periods[goal->finding.fact.period];
     struct cell sum = {0};
     for (uint32_t region = 0; region < goal->setting.region_count; region++) {
         for (int access = 0; access < ACCESS_COUNT; access++) {
-            if ((goal->finding.unserved >> access & 1) != 0 &&
+            if ((goal->finding.fact.unserved >> access & 1) != 0 &&
                 cell_failed_share(&before->cells[region][access]) >= NOT_SERVED_SHARE) {
                 cell_add(&sum, &cells->cells[region][access]);
             }
@@ -106,9 +107,10 @@ static struct cure_symptom measure_finding(const struct cure_goal *goal, const s
     struct cure_symptom symptom = symptom_of(measured == NULL && judge_find_again(goal, findings) != NULL);
     for (const struct run_finding *it = findings->items; measured != NULL && it < findings->items + findings->count;
          it++) {
-        if (it->kind == measured->kind && it->period == measured->period && it->most > symptom.amount) {
-            symptom = symptom_of(it->most);
-            symptom.is_bound = it->is_bound;
+        if (it->fact.kind == measured->fact.kind && it->fact.period == measured->fact.period &&
+            it->fact.value > symptom.amount) {
+            symptom = symptom_of(it->fact.value);
+            symptom.is_bound = it->fact.is_bound;
         }
     }
     return symptom;
@@ -116,7 +118,7 @@ static struct cure_symptom measure_finding(const struct cure_goal *goal, const s
 
 struct cure_symptom symptom_measure(const struct cure_goal *goal, const struct run_account *account,
                                     const struct run *run) {
-    const struct period_cells *cells = &account->cells.periods[goal->finding.period];
+    const struct period_cells *cells = &account->cells.periods[goal->finding.fact.period];
     const struct run_finding *again = judge_find_again(goal, &account->findings);
     switch (source_of(goal)) {
     case FROM_METRIC:
@@ -126,7 +128,7 @@ struct cure_symptom symptom_measure(const struct cure_goal *goal, const struct r
     case FROM_FAILURES:
         return symptom_of(cells->all_asked > 0 ? cells->all_failed / cells->all_asked : 0);
     case FROM_REGIONS:
-        return symptom_of(again != NULL ? again->most : measure_same_clients(goal, cells));
+        return symptom_of(again != NULL ? again->fact.value : measure_same_clients(goal, cells));
     default:
         return measure_finding(goal, &account->findings);
     }
@@ -140,19 +142,19 @@ bool symptom_is_lower(struct cure_symptom before, struct cure_symptom after) {
 
 struct run_finding symptom_as_finding(const struct cure_goal *goal, struct cure_symptom symptom) {
     assert(goal->metric != NULL && goal->expectation < 0);
-    struct run_finding finding = {.kind = FINDING_VIOLATED,
-                                  .level = FINDING_NOTE,
+    struct run_finding finding = {.fact.kind = FINDING_VIOLATED,
+                                  .fact.level = FINDING_NOTE,
                                   .subject = phrase_of("%s", goal->metric),
                                   .is_told_by_detail = true,
                                   .detail =
                                       phrase_of("%s is %s", goal->metric, symptom_value_words(goal, symptom).text),
                                   .runs = 1};
-    snprintf(finding.about, sizeof finding.about, "%s", goal->metric);
+    snprintf(finding.fact.about, sizeof finding.fact.about, "%s", goal->metric);
     return finding;
 }
 
 static struct phrase name_figure(const struct run_finding *finding) {
-    switch (finding->kind) {
+    switch (finding->fact.kind) {
     case FINDING_STALE_READS:
         return phrase_of("the share of stale reads");
     case FINDING_WRITES_LOST:
@@ -166,7 +168,7 @@ static struct phrase name_figure(const struct run_finding *finding) {
     case FINDING_FAILS_WITHOUT_FAULT:
         return phrase_of("the share of requests that fail without a fault");
     default:
-        return phrase_of("the figure of %s", finding_kinds[finding->kind].name);
+        return phrase_of("the figure of %s", finding_kinds[finding->fact.kind].name);
     }
 }
 
@@ -194,7 +196,7 @@ struct phrase symptom_value_words(const struct cure_goal *goal, struct cure_symp
                                       [FINDING_FACTOR] = UNIT_COUNT};
     const struct run_finding *measured = find_measured(goal);
     const enum unit unit = source_of(goal) == FROM_METRIC ? goal->unit
-                           : measured != NULL             ? units[finding_kinds[measured->kind].unit]
+                           : measured != NULL             ? units[finding_kinds[measured->fact.kind].unit]
                                                           : UNIT_COUNT;
     char text[48];
     if (isnan(symptom.value)) {

@@ -122,7 +122,7 @@ static void describe(const struct run *run, const struct run_finding *finding, s
         }
     }
     if (text.length == 0 && finding != NULL) {
-        text_add(&text, "%s: %s", finding_kinds[finding->kind].name, finding_words(finding).text);
+        text_add(&text, "%s: %s", finding_kinds[finding->fact.kind].name, finding_words(finding).text);
     }
     snprintf(one->why, sizeof one->why, "%s", text.bytes != NULL ? text.bytes : "");
     text_free(&text);
@@ -174,7 +174,7 @@ static struct set_result try_set(const struct scenario *scenario, const struct g
     struct run_account *account = memory_new(1, sizeof *account);
     struct run *run = evaluate(chosen, &(struct run_options){.skips_claims = scenario_expects_violation(scenario)},
                                &(struct evaluation_plan){.control = CONTROL_IF_NEEDED});
-    run_report_take(run, account);
+    run_report_take(run, NULL, account);
     one.findings = account->findings;
     one.is_broken = result_verdict(run->result) == VERDICT_VIOLATED;
     one.has_judged = one.is_broken;
@@ -185,11 +185,11 @@ static struct set_result try_set(const struct scenario *scenario, const struct g
     }
     const struct run_finding *loss = findings_find(&one.findings, FINDING_WRITES_LOST);
     const bool is_hidden = loss != NULL && loss->detail.text[0] != '\0';
-    one.lost_writes = loss != NULL && !is_hidden ? loss->most : 0;
+    one.lost_writes = loss != NULL && !is_hidden ? loss->fact.value : 0;
     one.may_hide_loss = !one.is_broken && is_hidden;
     note_scope(run, &one);
     const struct run_finding *idle = findings_find(&one.findings, FINDING_IDLE_FAULT);
-    if (set->is_whole && !one.is_undecided && idle != NULL && idle->level == FINDING_DOUBT) {
+    if (set->is_whole && !one.is_undecided && idle != NULL && idle->fact.level == FINDING_DOUBT) {
         one.is_undecided = true;
         snprintf(one.unchecked, sizeof one.unchecked, "the fault \"%.60s\", which tested nothing", idle->subject.text);
     }
@@ -375,7 +375,7 @@ struct findings *gameday_steady_findings(const struct scenario *scenario, const 
     for (uint32_t i = 0; steady.findings != NULL && i < steady.findings->count; i++) {
         const struct run_finding *it = &steady.findings->items[i];
         findings->runs = steady.findings->runs;
-        if (it->kind != FINDING_VIOLATED && it->kind != FINDING_UNDECIDED) {
+        if (it->fact.kind != FINDING_VIOLATED && it->fact.kind != FINDING_UNDECIDED) {
             findings_pool_one(findings, it);
         }
     }

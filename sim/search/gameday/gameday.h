@@ -12,6 +12,7 @@
 #ifndef SIM_SEARCH_GAMEDAY_GAMEDAY_H
 #define SIM_SEARCH_GAMEDAY_GAMEDAY_H
 
+#include "sim/report/findings/finding_list.h"
 #include "sim/scenario/scenario.h"
 
 enum { GAMEDAY_MOST_FAULTS = 32, GAMEDAY_DETAIL_BYTES = 400 };

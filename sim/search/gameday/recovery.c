@@ -210,7 +210,7 @@ struct trying {
 };
 
 /* After it, a worker sends one flag for each system, for used_systems_mark. */
-struct finding {
+struct recovery_found {
     uint32_t goal;
     double during, after, served, served_after;
     char problem[300];
@@ -237,7 +237,7 @@ static bool is_frequent(const struct run *run, const char *metric) {
 }
 
 /* The first goal is the availability of the first kind of operation that clients send. */
-static void choose_goals(const struct run *run, struct finding *finding) {
+static void choose_goals(const struct run *run, struct recovery_found *finding) {
     for (uint32_t i = 0; i < measures_metric_count(run->measures) && finding->goal_count < RECOVERY_MOST_GOALS; i++) {
         const char *name = measures_metric_name(run->measures, i);
         struct recovery_goal *goal = &finding->goals[finding->goal_count];
@@ -267,7 +267,7 @@ static double served_share(const struct period_cells *period) {
     return total.asked > 0 ? 1 - cell_failed_share(&total) : -1;
 }
 
-static void find_served_shares(const struct run *run, struct finding *finding) {
+static void find_served_shares(const struct run *run, struct recovery_found *finding) {
     const struct interval judged = judged_interval(run->scenario);
     struct run_requests requests;
     struct period_cells *afterwards = memory_new(1, sizeof *afterwards);
@@ -284,7 +284,7 @@ static void find_served_shares(const struct run *run, struct finding *finding) {
     free(setting);
 }
 
-static void judge_run(const struct run *run, const struct recovery *recovery, struct finding *finding) {
+static void judge_run(const struct run *run, const struct recovery *recovery, struct recovery_found *finding) {
     bool has_fault = run->scenario->fault_count > 0;
     if (has_fault) {
         finding->goal = find_missed(run, recovery);
@@ -301,7 +301,7 @@ static int try_case(void *context, uint64_t task, struct text *out) {
     static const char *const no_guesses[] = {"guesses=[]"}; /* checking them again would only take time */
     const struct trying *trying = context;
     const struct scenario_options reading = {.models = trying->models, .sets = no_guesses, .set_count = 1};
-    struct finding finding = {0};
+    struct recovery_found finding = {0};
     struct text text = {0}, errors = {0};
     bool *is_used = memory_new(trying->scenario->system_count, sizeof *is_used);
     recovery_write(trying->scenario, trying->recovery, &trying->recovery->cases[trying->first + task / trying->seeds],
@@ -329,7 +329,7 @@ static int try_case(void *context, uint64_t task, struct text *out) {
 
 /* Results arrive in any order. */
 static void note_finding(struct recovery *recovery, struct recovery_case *one, uint64_t seed,
-                         const struct finding *finding) {
+                         const struct recovery_found *finding) {
     bool has_collapsed = one->kind != RECOVERY_NO_FAULT && finding->after < recovery->goals[finding->goal].least;
     bool is_lower =
         one->seed == UINT64_MAX || finding->after < one->after || (finding->after == one->after && seed < one->seed);
@@ -366,7 +366,7 @@ static bool record_case(void *context, const struct worker_result *result) {
     struct trying *trying = context;
     struct recovery *recovery = trying->recovery;
     struct recovery_case *one = &recovery->cases[trying->first + result->task / trying->seeds];
-    struct finding finding = {0};
+    struct recovery_found finding = {0};
     if (result->length == sizeof finding + trying->scenario->system_count * sizeof(bool)) {
         memcpy(&finding, result->bytes, sizeof finding);
     } else {

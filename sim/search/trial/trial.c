@@ -184,8 +184,8 @@ static struct trial read_trial(const struct run *run, bool has_checks, const str
         trial.expectation = broken != NULL ? (int32_t)(broken->expectation - scenario->expectations) : -1;
         if (broken != NULL) {
             describe_found(broken, &trial);
-        } else if (finding->kind != FINDING_KINDS) {
-            trial.fingerprint = fingerprint_of_finding(finding->kind);
+        } else if (finding->fact.kind != FINDING_KINDS) {
+            trial.fingerprint = fingerprint_of_finding(finding->fact.kind);
             snprintf(trial.detail, sizeof trial.detail, "%s", finding_words(finding).text);
         }
     }
@@ -193,14 +193,14 @@ static struct trial read_trial(const struct run *run, bool has_checks, const str
 }
 
 struct trial trial_of_run(const struct run *run) {
-    return read_trial(run, true, &(struct run_finding){.kind = FINDING_KINDS});
+    return read_trial(run, true, &(struct run_finding){.fact.kind = FINDING_KINDS});
 }
 
 static struct trial try_run(const struct scenario *scenario, uint64_t checker_steps, enum judged judged) {
     struct run_options options = trial_options(scenario, checker_steps);
     struct run *run = evaluate(scenario, &options, judged == JUDGES_FINDINGS ? NULL : &evaluation_of_rows);
     const struct run_finding finding =
-        judged == JUDGES_FINDINGS ? run_report_failure(run) : (struct run_finding){.kind = FINDING_KINDS};
+        judged == JUDGES_FINDINGS ? run_report_failure(run) : (struct run_finding){.fact.kind = FINDING_KINDS};
     const struct trial trial = read_trial(run, judged != JUDGES_BOUNDS, &finding);
     run_free(run);
     return trial;

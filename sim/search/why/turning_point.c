@@ -54,10 +54,10 @@ static bool future_has_finding(const struct search *search, uint64_t future) {
     }
     run_until(run, scenario.duration);
     evaluation_finish(run);
-    run_report_take(run, account);
+    run_report_take(run, NULL, account);
     bool has_it = false;
     for (uint32_t i = 0; i < findings_count(&account->findings, FINDING_FAILURE); i++) {
-        const struct fingerprint fingerprint = fingerprint_of_finding(account->findings.items[i].kind);
+        const struct fingerprint fingerprint = fingerprint_of_finding(account->findings.items[i].fact.kind);
         has_it = has_it || fingerprint_is_same(&fingerprint, &search->turning->trial.fingerprint);
     }
     run_free(run);

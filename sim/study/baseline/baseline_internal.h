@@ -3,7 +3,7 @@
 #define SIM_STUDY_BASELINE_BASELINE_INTERNAL_H
 
 #include "sim/format/stored_json.h"
-#include "sim/judge/findings/finding.h"
+#include "sim/report/findings/finding_list.h"
 #include "sim/study/baseline/baseline.h"
 
 enum { BASELINE_FORMAT = 1 };

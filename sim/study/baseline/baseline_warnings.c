@@ -18,7 +18,7 @@ void baseline_put_known_warnings(struct json_writer *json) {
 static uint64_t count_runs(const struct findings *pool, int kind) {
     uint64_t runs = 0;
     for (const struct run_finding *it = pool->items; it < pool->items + pool->count; it++) {
-        if ((int)it->kind == kind && it->level != FINDING_NOTE && it->runs > runs) {
+        if ((int)it->fact.kind == kind && it->fact.level != FINDING_NOTE && it->runs > runs) {
             runs = it->runs;
         }
     }

@@ -3,9 +3,9 @@
 #include "sim/base/memory.h"
 #include "sim/evaluate/seed_sensitivity.h"
 #include "sim/judge/durability.h"
-#include "sim/judge/findings/missing.h"
 #include "sim/measure/cut_off.h"
 #include "sim/report/expectation.h"
+#include "sim/report/findings/missing.h"
 #include "sim/report/goals.h"
 #include "sim/report/metric_words.h"
 #include "sim/report/product_gaps.h"
@@ -203,8 +203,7 @@ static struct phrase find_cause_of_stop(const struct run *run, const struct run_
     struct phrase cause = {""};
     for (int kind = OUTAGE_OF_ALL; kind >= 0 && account->cells.period_count > 1 && cause.text[0] == '\0'; kind--) {
         const struct outage *outage = &account->cells.periods[1].outages[kind];
-        bool lacks_quorum;
-        cause = outage->length_s >= OUTAGE_S ? missing_in_outage(run, outage, kind, &lacks_quorum) : cause;
+        cause = outage->length_s >= OUTAGE_S ? missing_in_outage(run, outage, kind) : cause;
     }
     for (size_t i = 0; i < sizeof causes / sizeof causes[0] && cause.text[0] == '\0'; i++) {
         const struct run_finding *finding = findings_find(&account->findings, causes[i]);
@@ -285,7 +284,7 @@ uint64_t case_results_run(const struct scenario *design, const struct scenario_c
     /* The healthy case is a loss's control run. */
     const struct evaluation_plan plan = {.control = which->kind == CASE_LOSS ? CONTROL_NEVER : CONTROL_IF_AFFORDABLE};
     struct run *run = evaluate(scenario, &options, &plan);
-    run_report_take(run, account);
+    run_report_take(run, NULL, account);
     const uint64_t events = run->events;
     case_results_take(design, which, run, account, out);
     run_free(run);

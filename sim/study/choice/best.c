@@ -14,8 +14,9 @@ static const char *const question_names[BEST_QUESTIONS] = {"fastest_reads",     
 
 static const struct run_finding *find_ruling(const struct choice_row *row) {
     for (const struct run_finding *it = row->findings.items; it < row->findings.items + row->findings.count; it++) {
-        const bool is_grave = finding_kinds[it->kind].rules_out && it->level != FINDING_NOTE && !finding_is_slight(it);
-        if (is_grave || it->fails_alone || it->level == FINDING_FAILURE) {
+        const bool is_grave =
+            finding_kinds[it->fact.kind].rules_out && it->fact.level != FINDING_NOTE && !finding_is_slight(&it->fact);
+        if (is_grave || it->fact.fails_alone || it->fact.level == FINDING_FAILURE) {
             return it;
         }
     }
@@ -31,10 +32,10 @@ struct phrase best_ruling_words(const struct choice_row *row) {
     if (ruling == NULL) {
         return phrase_of("%s", row->runs == 0 ? "no run has ended" : "");
     }
-    if (ruling->kind == FINDING_VIOLATED) {
+    if (ruling->fact.kind == FINDING_VIOLATED) {
         return phrase_of("%s fails", ruling->subject.text);
     }
-    return phrase_of("%s", finding_kinds[ruling->kind].name);
+    return phrase_of("%s", finding_kinds[ruling->fact.kind].name);
 }
 
 static bool has_silent_region(const struct choice *choice, const struct choice_row *row, uint32_t period) {

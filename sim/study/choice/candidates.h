@@ -5,7 +5,7 @@
 #ifndef SIM_STUDY_CHOICE_CANDIDATES_H
 #define SIM_STUDY_CHOICE_CANDIDATES_H
 
-#include "sim/analysis/service/setting.h"
+#include "sim/run/setting.h"
 
 enum { CANDIDATE_MOST_NODES = 7, SEARCH_MOST_HOMES = 15, SEARCH_MOST_REGIONS = 255 /* zones included */ };
 

@@ -9,6 +9,7 @@
 #include "sim/check/trait_values.h"
 #include "sim/evaluate/seed_sensitivity.h"
 #include "sim/report/simulated.h"
+#include "sim/report/survival_words.h"
 #include "sim/run/checks/claimed.h"
 #include "sim/scenario/model_traits.h"
 #include "sim/scenario/places/regions.h"
@@ -323,7 +324,7 @@ void choice_run(struct scenario *scenario, uint64_t seed, const struct choice_se
     scenario->seed = seed;
     struct run *run = evaluate(scenario, &(struct run_options){.is_one_of_many = true, .is_compared = true},
                                &(struct evaluation_plan){.setting = setting, .measures_periods = true});
-    run_report_take(run, &figures->account);
+    run_report_take(run, NULL, &figures->account);
     run_figures_measure(run, true, figures);
     run_free(run);
 }
@@ -658,7 +659,7 @@ static bool is_avoided_by_all(const struct choice *choice, const struct run_find
 bool choice_has_idle_fault(const struct choice *choice) {
     const struct findings *first = &choice->rows[0].findings;
     for (uint32_t i = 0; i < first->count; i++) {
-        if (first->items[i].is_avoided && is_avoided_by_all(choice, &first->items[i])) {
+        if (first->items[i].fact.is_avoided && is_avoided_by_all(choice, &first->items[i])) {
             return true;
         }
     }

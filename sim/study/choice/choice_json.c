@@ -508,20 +508,21 @@ static void take_stored_texts(const cJSON *texts, enum finding_level level, stru
     cJSON_ArrayForEach(item, texts) {
         if (cJSON_IsString(item)) {
             const struct phrase text = phrase_of("%s", item->valuestring);
-            findings_pool_one(
-                findings,
-                &(struct run_finding){
-                    .kind = FINDING_STORED, .level = level, .subject = text, .detail = text, .runs = findings->runs});
+            findings_pool_one(findings, &(struct run_finding){.fact.kind = FINDING_STORED,
+                                                              .fact.level = level,
+                                                              .subject = text,
+                                                              .detail = text,
+                                                              .runs = findings->runs});
         }
     }
 }
 
 static void take_stored_count(enum finding_kind kind, double mean, struct findings *findings) {
     if (mean > 0) {
-        findings_pool_one(findings, &(struct run_finding){.kind = kind,
-                                                          .level = finding_kinds[kind].level,
+        findings_pool_one(findings, &(struct run_finding){.fact.kind = kind,
+                                                          .fact.level = finding_kinds[kind].level,
                                                           .least = ceil(mean),
-                                                          .most = ceil(mean),
+                                                          .fact.value = ceil(mean),
                                                           .runs = findings->runs});
     }
 }
@@ -548,8 +549,8 @@ static void take_findings(const cJSON *from, struct choice_row *row) {
         take_stored_count(FINDING_CONFLICTING_WRITES, number_up_to(json_get(from, "split_keys"), LARGEST), findings);
     }
     if (row->failed_runs > 0) {
-        findings_pool_one(findings, &(struct run_finding){.kind = FINDING_VIOLATED,
-                                                          .level = FINDING_FAILURE,
+        findings_pool_one(findings, &(struct run_finding){.fact.kind = FINDING_VIOLATED,
+                                                          .fact.level = FINDING_FAILURE,
                                                           .subject = row->failure,
                                                           .runs = findings->runs});
     }

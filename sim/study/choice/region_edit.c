@@ -1,6 +1,6 @@
 #include "sim/study/choice/region_edit.h"
 
-#include "sim/analysis/service/setting.h"
+#include "sim/run/setting.h"
 #include "sim/scenario/places/regions.h"
 
 /* The region of each preset that is nearest to each region of the other one. */

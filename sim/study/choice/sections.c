@@ -279,13 +279,14 @@ static struct phrase shared_words(const struct choice *choice, const struct run_
         for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
             if (finding_includes(it, finding)) {
                 pooled.least = fmin(pooled.least, it->least);
-                pooled.most = fmax(pooled.most, it->most);
+                pooled.fact.value = fmax(pooled.fact.value, it->fact.value);
                 has_it = true;
             }
         }
         count += has_it;
     }
-    const struct period_words *period = &choice->periods[finding->period < choice->period_count ? finding->period : 0];
+    const struct period_words *period =
+        &choice->periods[finding->fact.period < choice->period_count ? finding->fact.period : 0];
     const struct phrase words = finding_brief(&pooled, period->has_stretches ? 0 : period->length_s);
     if (choice->row_count > 1 && count == choice->row_count) {
         return phrase_of("in all designs, %s", words.text);
@@ -298,7 +299,7 @@ static struct phrase worst_words(const struct choice *choice, uint64_t skipped, 
     const struct run_finding *worst = NULL;
     for (uint32_t i = 0; i < choice->row_count; i++) {
         const struct run_finding *own = (skipped >> i & 1) == 0 ? findings_find_worst(&choice->rows[i].findings) : NULL;
-        if (own != NULL && own->level == level && (worst == NULL || finding_is_worse(own, worst))) {
+        if (own != NULL && own->fact.level == level && (worst == NULL || finding_is_worse(&own->fact, &worst->fact))) {
             worst = own;
         }
     }

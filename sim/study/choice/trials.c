@@ -175,7 +175,7 @@ static struct run *execute(const struct search_problem *problem, const struct sc
                                          .control = kind == TRIAL_CUT ? CONTROL_NEVER : CONTROL_IF_AFFORDABLE,
                                          .measures_periods = kind == TRIAL_SHOWN};
     struct run *run = evaluate(scenario, &(struct run_options){.is_one_of_many = true}, &plan);
-    run_report_take(run, account);
+    run_report_take(run, NULL, account);
     return run;
 }
 
@@ -219,7 +219,7 @@ static double run_once(const struct search_problem *problem, struct scenario *sc
     }
     if (with_label && result_verdict(run->result) == VERDICT_HOLDS && figures->failure.text[0] != '\0') {
         findings_add(&figures->account.findings,
-                     &(struct run_finding){.kind = FINDING_VIOLATED, .subject = figures->failure});
+                     &(struct run_finding){.fact.kind = FINDING_VIOLATED, .subject = figures->failure});
     }
     if (failing != NULL || (is_scored && (find_any_outages(run) & problem->survivable_faults) != 0)) {
         result->score.has_outage = true;

@@ -564,10 +564,10 @@ void remarks_join(const struct remarks *remarks, struct text *out) {
 
 static void add_findings(struct remarks *remarks, const struct choice_row *row, bool are_notes) {
     for (const struct run_finding *it = row->findings.items; it < row->findings.items + row->findings.count; it++) {
-        if ((it->level == FINDING_NOTE) == are_notes) {
+        if ((it->fact.level == FINDING_NOTE) == are_notes) {
             struct text sentence = {0};
             finding_add_sentence(it, row->findings.runs, &sentence);
-            add_remark(remarks, phrase_of("%s: %s", finding_kinds[it->kind].name, sentence.bytes));
+            add_remark(remarks, phrase_of("%s: %s", finding_kinds[it->fact.kind].name, sentence.bytes));
             text_free(&sentence);
         }
     }

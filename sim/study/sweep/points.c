@@ -1,8 +1,8 @@
 #include "sim/study/sweep/points.h"
 
 #include "sim/base/memory.h"
-#include "sim/judge/findings/finding.h"
 #include "sim/measure/metric.h"
+#include "sim/report/findings/finding_list.h"
 
 #include <math.h>
 #include <stdlib.h>

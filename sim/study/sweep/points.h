@@ -4,6 +4,7 @@
 
 #include "sim/check/consistency/pacelc.h"
 #include "sim/format/json_write.h"
+#include "sim/report/findings/finding_list.h"
 #include "sim/statistics/statistics.h"
 #include "sim/study/sweep/store.h"
 

@@ -3,8 +3,8 @@
 #include "sim/format/json_write.h"
 #include "sim/study/sweep/points.h"
 
-#include "sim/judge/findings/finding.h"
 #include "sim/judge/pacelc.h"
+#include "sim/report/findings/finding_list.h"
 #include "sim/report/summary/pacelc_json.h"
 #include "sim/report/summary/summary.h"
 #include "sim/study/sweep/requested_seeds.h"

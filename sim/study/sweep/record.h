@@ -2,6 +2,7 @@
 #ifndef SIM_STUDY_SWEEP_RECORD_H
 #define SIM_STUDY_SWEEP_RECORD_H
 
+#include "sim/report/findings/finding_list.h"
 #include "sim/run/run.h"
 
 /* Further metrics of a run, which the caller of a sweep computes. */

@@ -105,7 +105,7 @@ static void write_run(const struct sweep_options *sweep, struct scenario *scenar
     point_write(run, point, sweep->kept, sweep->extra, out);
     if (sweep->attachment == NULL && sweep->has_findings) {
         account = memory_new(1, sizeof *account);
-        run_report_take(run, account);
+        run_report_take(run, NULL, account);
         point_write_findings(&account->findings, out);
         if (sweep->has_cells) {
             point_write_cells(&account->cells, out);

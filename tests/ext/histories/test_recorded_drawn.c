@@ -79,7 +79,7 @@ static void print_judgement(struct text *out, const struct judgement *judgement,
     text_add(out, "%s, %" PRIu64 " operations\n%s\n", verdict_name(judgement->verdict), judgement->looked_at,
              or_empty(judgement->note.bytes));
     for (uint32_t i = 0; i < judgement->finding_count; i++) {
-        const struct finding *finding = &judgement->findings[i];
+        const struct history_finding *finding = &judgement->findings[i];
         text_add(out, "%s (%" PRIu64 ") %s: ", finding->name, finding->count, or_empty(finding->breaks));
         if (!anomaly_explain(finding->name, out)) {
             text_add(out, "no explanation");

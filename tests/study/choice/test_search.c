@@ -90,7 +90,7 @@ static struct measured measure(const struct search_problem *all, const struct ca
     struct run_account account;
     scenario->seed = SEARCH_SEED;
     struct run *run = evaluate(scenario, &(struct run_options){0}, &(struct evaluation_plan){.setting = &all->setting});
-    run_report_take(run, &account);
+    run_report_take(run, NULL, &account);
     for (uint32_t i = 0; i < run->result->expectation_count; i++) {
         const struct expectation *goal = run->result->expectations[i].expectation;
         const bool is_luck = goal->kind == EXPECT_CHECK && !claimed_holds(scenario, goal->subject);

@@ -262,7 +262,7 @@ START_TEST(the_marks_of_a_timeline_are_the_cells_of_the_table) {
     struct scenario *scenario = read_design((struct case_text){"", three_regions, uniform, cut}, designs[_i]);
     struct run_account *account = memory_new(1, sizeof *account);
     struct run *run = evaluate(scenario, &(struct run_options){0}, NULL);
-    run_report_take(run, account);
+    run_report_take(run, NULL, account);
     struct facts *facts = facts_of_run(run);
     const struct period_cells *fault = &account->cells.periods[1];
     double unserved[3][ACCESS_COUNT] = {{0}}, waited[3][ACCESS_COUNT] = {{0}};

@@ -166,7 +166,7 @@ static void check_scenario(const char *path) {
         struct stage_log *log = stage_log_new(run);
         run_until(run, scenario->duration);
         evaluation_finish(run);
-        run_report_take(run, &account);
+        run_report_take(run, NULL, &account);
         check_pictures(path, scenario, run, log);
         check_page(path, run, &account);
         run_free(run);

@@ -3,6 +3,7 @@
 #include "sim/analysis/survival/survival.h"
 #include "sim/base/memory.h"
 #include "sim/report/story/deed_story.h"
+#include "sim/report/survival_words.h"
 #include "sim/run/words/names.h"
 #include "sim/scenario/edit/edit.h"
 #include "sim/search/hunt/swarm.h"

@@ -3,7 +3,7 @@
 #ifndef VIZ_CHARTS_STAGE_STAGE_VIEW_H
 #define VIZ_CHARTS_STAGE_STAGE_VIEW_H
 
-#include "sim/analysis/service/setting.h"
+#include "sim/run/setting.h"
 #include "viz/charts/charts.h"
 #include "viz/run/stage/stage.h"
 #include "viz/run/violation/counterexample.h"

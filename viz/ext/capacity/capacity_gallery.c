@@ -3,6 +3,7 @@
 #include "sim/analysis/load/load_dial.h"
 #include "sim/base/memory.h"
 #include "sim/ext/capacity/study/ranges.h"
+#include "sim/report/load_words.h"
 #include "sim/report/simulated.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/designs.h"

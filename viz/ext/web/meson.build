@@ -2,7 +2,7 @@
 web_lib = static_library('web', ['board.c', 'design.c', 'gallery.c', 'language.c', 'question.c', 'race.c', 'search.c', 'window.c',
   '../teaching/web/challenge.c', '../teaching/web/compare_guess.c'], include_directories: root_includes, dependencies: [viz, models])
 
-sim_libs = [search_lib, study_lib, learn_lib, report_lib, diagnose_lib, export_lib, evaluate_lib, judge_lib, analysis_lib, run_lib,
+sim_libs = [search_lib, study_lib, learn_lib, export_lib, report_lib, diagnose_lib, evaluate_lib, judge_lib, analysis_lib, run_lib,
   statistics_lib, scenario_lib, check_lib, measure_lib, design_lib, load_lib, caller_lib, machine_lib, engine_lib, process_lib, inputs_lib, format_lib, base_lib]
 
 # Links by hand, because Meson's own link command starts with arguments that wasm-ld does not know.

@@ -1,7 +1,7 @@
 #include "viz/ext/workbench/board.h"
 
 #include "sim/analysis/service/table.h"
-#include "sim/judge/findings/finding.h"
+#include "sim/report/findings/finding_list.h"
 #include "sim/report/goals.h"
 #include "viz/board/note.h"
 #include "viz/ext/workbench/boxes.h"

@@ -6,6 +6,7 @@
 #include "sim/report/check_words.h"
 #include "sim/report/goals.h"
 #include "sim/report/metric_words.h"
+#include "sim/report/period_words.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -4,6 +4,7 @@
 #include "sim/base/memory.h"
 #include "sim/ext/workbench/scenario/edit.h"
 #include "sim/format/json.h"
+#include "sim/report/causes/suspected_cause_words.h"
 #include "viz/board/note.h"
 
 #include <stdlib.h>
@@ -80,7 +81,7 @@ char *finding_play(const struct search_order *order, struct finding_change chang
         struct run *run = evaluation_begin(scenario, &(struct run_options){.keep_probes = true}, NULL);
         readings_take(&readings, run);
         evaluation_finish(run);
-        run_report_take(run, account);
+        run_report_take(run, NULL, account);
         const struct course course = table_course(run);
         *sentence = sentence_with_notes(run, account, &readings, &course);
         if (sentence->check == NULL && !sentence->is_of_fault && cJSON_GetArraySize(change.faults) == 1) {

@@ -4,8 +4,8 @@
 #define VIZ_RUN_SAVED_RUN_H
 
 #include "sim/format/stored_json.h"
-#include "sim/judge/findings/finding.h"
 #include "sim/measure/feeds/pages.h"
+#include "sim/report/findings/finding_list.h"
 #include "viz/run/facts.h"
 
 /* It does not end with .json, so it never replaces a user's scenario, and `test` does not run it. */

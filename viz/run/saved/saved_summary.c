@@ -52,10 +52,11 @@ enum verdict saved_verdict(const cJSON *summary) {
 static void add_finding(struct findings *findings, enum finding_level level, const char *text) {
     if (text != NULL && text[0] != '\0') {
         const struct phrase words = phrase_of("%s", text);
-        findings_pool_one(
-            findings,
-            &(struct run_finding){
-                .kind = FINDING_STORED, .level = level, .period = findings->count, .detail = words, .runs = 1});
+        findings_pool_one(findings, &(struct run_finding){.fact.kind = FINDING_STORED,
+                                                          .fact.level = level,
+                                                          .fact.period = findings->count,
+                                                          .detail = words,
+                                                          .runs = 1});
     }
 }
 

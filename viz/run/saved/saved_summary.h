@@ -4,7 +4,7 @@
 #ifndef VIZ_RUN_SAVED_SUMMARY_H
 #define VIZ_RUN_SAVED_SUMMARY_H
 
-#include "sim/judge/findings/finding.h"
+#include "sim/report/findings/finding_list.h"
 #include "viz/run/facts.h"
 
 const char *saved_text(const cJSON *object, const char *key);                  /* "": it is missing */

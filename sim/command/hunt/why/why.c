@@ -10,9 +10,9 @@
 #include "sim/command/hunt/why/why_settings.h"
 #include "sim/command/report/report.h"
 #include "sim/command/report/report_guesses.h"
+#include "sim/diagnose/curable.h"
 #include "sim/format/json_write.h"
 #include "sim/host/stop.h"
-#include "sim/judge/findings/curable.h"
 #include "sim/search/why/turning_point.h"
 #include "viz/charts/turning.h"
 

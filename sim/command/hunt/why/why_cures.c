@@ -61,7 +61,7 @@ static struct phrase explain_lack(const struct cure_search *search) {
                          "with a longer run, or with more faults",
                          search->failing_seeds, search->seeds);
     }
-    if (system_is_feed(target) && finding_kinds[goal->finding.kind].denies_service) {
+    if (system_is_feed(target) && finding_kinds[goal->finding.fact.kind].denies_service) {
         return phrase_of("None of the small changes that were tried cures it. A feed that serves each region by itself "
                          "is another design: see "
                          "scenarios/feed/fully-local.json");
@@ -120,7 +120,7 @@ static struct phrase name_change(const struct change *change) {
 
 /* A named metric stands in the place of a finding. */
 static const char *name_goal(const struct cure_goal *goal) {
-    return goal->metric != NULL && goal->expectation < 0 ? goal->metric : finding_kinds[goal->finding.kind].name;
+    return goal->metric != NULL && goal->expectation < 0 ? goal->metric : finding_kinds[goal->finding.fact.kind].name;
 }
 
 static struct phrase describe_patience(const struct patience *patience) {
@@ -416,8 +416,8 @@ static enum exit_status refuse_name(const struct cure_search *search) {
     const struct findings *findings = &search->goal.account.findings;
     struct phrase names = {""};
     for (uint32_t i = 0; i < findings->count; i++) {
-        const char *name = finding_kinds[findings->items[i].kind].name;
-        if (i == 0 || findings->items[i - 1].kind != findings->items[i].kind) {
+        const char *name = finding_kinds[findings->items[i].fact.kind].name;
+        if (i == 0 || findings->items[i - 1].fact.kind != findings->items[i].fact.kind) {
             names = phrase_of("%s%s%s", names.text, i > 0 ? ", " : "", name);
         }
     }

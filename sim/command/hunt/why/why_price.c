@@ -5,9 +5,10 @@
 #include "sim/base/memory.h"
 #include "sim/command/hunt/why/why_report.h"
 #include "sim/command/sweep/choice_runs.h"
+#include "sim/diagnose/curable.h"
 #include "sim/diagnose/limiting_setting.h"
 #include "sim/host/stop.h"
-#include "sim/judge/findings/curable.h"
+#include "sim/report/survival_words.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/model_traits.h"
 
@@ -64,11 +65,12 @@ static void add_finding(struct remarks *remarks, struct phrase start, const stru
 static const char *name_effect(const struct cure_search *search, const struct run_finding *after) {
     const struct run_finding *before = findings_find_alike(search->unchanged, after);
     if (before == NULL) {
-        const struct cell total = cells_total(&search->goal.account.cells.periods[after->period]);
-        return after->kind == FINDING_REQUESTS_FAIL && cell_failed_share(&total) >= after->most ? "Remaining problem"
-                                                                                                : "New problem";
+        const struct cell total = cells_total(&search->goal.account.cells.periods[after->fact.period]);
+        return after->fact.kind == FINDING_REQUESTS_FAIL && cell_failed_share(&total) >= after->fact.value
+                   ? "Remaining problem"
+                   : "New problem";
     }
-    return after->kind == FINDING_REQUESTS_FAIL && before->most < SYMPTOM_CLEARLY_LESS * after->most
+    return after->fact.kind == FINDING_REQUESTS_FAIL && before->fact.value < SYMPTOM_CLEARLY_LESS * after->fact.value
                ? "Worse than before"
                : "Remaining problem";
 }
@@ -77,11 +79,12 @@ static const char *name_effect(const struct cure_search *search, const struct ru
 static void add_warnings(struct remarks *remarks, const struct cure_search *search, const struct tried_change *offer) {
     const struct findings *after = offer->findings;
     for (const struct run_finding *it = after->items; it < after->items + after->count; it++) {
-        const bool is_told = (offer->judgement.effect == CHANGE_TRADE && it->kind == offer->judgement.kind) ||
-                             (offer->change.ends_stall && it->kind == FINDING_IDLE_FAULT);
-        const bool is_repeated = it > after->items && it[-1].kind == it->kind && it[-1].period == it->period;
-        if (it->level != FINDING_NOTE && !is_repeated && !is_told) {
-            add_finding(remarks, phrase_of("%s (%s): ", name_effect(search, it), finding_kinds[it->kind].name), it,
+        const bool is_told = (offer->judgement.effect == CHANGE_TRADE && it->fact.kind == offer->judgement.kind) ||
+                             (offer->change.ends_stall && it->fact.kind == FINDING_IDLE_FAULT);
+        const bool is_repeated =
+            it > after->items && it[-1].fact.kind == it->fact.kind && it[-1].fact.period == it->fact.period;
+        if (it->fact.level != FINDING_NOTE && !is_repeated && !is_told) {
+            add_finding(remarks, phrase_of("%s (%s): ", name_effect(search, it), finding_kinds[it->fact.kind].name), it,
                         after->runs);
         }
     }
@@ -229,7 +232,7 @@ struct remarks prices_remarks(const struct prices *prices, const struct cure_sea
                                  phrase_time(tried->change.delay).text));
     }
     const bool is_fresh = curable_is_guaranteed(after, check_find("linearizable")) || quorums_always_overlap(after);
-    if (search->goal.finding.kind == FINDING_STALE_READS && !is_fresh) {
+    if (search->goal.finding.fact.kind == FINDING_STALE_READS && !is_fresh) {
         why_add_remark(&remarks,
                        phrase_of("These settings do not guarantee fresh reads, so other faults may make reads stale"));
     }

@@ -307,14 +307,14 @@ static void tell_no_failure(const struct scenario *scenario) {
     const struct run_finding *worst = NULL;
     if (!scenario_has_programs(scenario)) { /* they take too long for another run */
         struct run *run = evaluate(scenario, &(struct run_options){.is_lean = true}, NULL);
-        run_report_take(run, account);
+        run_report_take(run, NULL, account);
         run_free(run);
         worst = findings_find_worst(&account->findings);
     }
     if (worst == NULL || scenario->workload_count == 0) {
         why_report_no_goal(scenario);
     } else {
-        const char *name = finding_kinds[worst->kind].name;
+        const char *name = finding_kinds[worst->fact.kind].name;
         struct text words = {0};
         text_add(&words, "%s with seed %" PRIu64 " does not fail, but it has the finding %s: %s. ", scenario->path,
                  scenario->seed, name, finding_words(worst).text);

@@ -1,10 +1,10 @@
 #include "sim/command/report/costs/report_latency.h"
 
-#include "sim/analysis/service/setting.h"
 #include "sim/command/base/additions.h"
 #include "sim/command/base/terminal/table.h"
 #include "sim/load/judged.h"
 #include "sim/measure/feeds/pages.h"
+#include "sim/run/setting.h"
 
 #include <string.h>
 

@@ -108,7 +108,7 @@ static struct scenario *add_change(struct scenario *scenario, struct draw *draw,
     struct arena arena;
     arena_init(&arena, "the changes of a scenario", (size_t)1 << 26);
     struct changes changes = {.arena = &arena};
-    changes_add_all(&changes, scenario, &(struct run_finding){.kind = FINDING_KINDS});
+    changes_add_all(&changes, scenario, &(struct run_finding){.fact.kind = FINDING_KINDS});
     assert(changes.count > 0);
     const bool wants_likely = draw_below(draw, 2) == 0;
     const struct change *change = &changes.items[draw_below(draw, changes.count)];

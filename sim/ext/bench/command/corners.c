@@ -48,7 +48,7 @@ static int run_case(void *context, uint64_t task, struct text *out) {
     end_process_after(MOST_SECONDS);
     const double start = bench_seconds();
     struct run *run = evaluate(scenario, &(struct run_options){.keep_probes = true, .is_lean = true}, NULL);
-    run_report_take(run, account);
+    run_report_take(run, NULL, account);
     const struct load_ended ended = load_ended(run->load);
     const double events = (double)world_events(run->world), requests = (double)(ended.ok + ended.fail + ended.unknown);
     const struct corner_cost cost = {(bench_seconds() - start) * 1e9 / fmax(events, 1), events / fmax(requests, 1)};

@@ -56,7 +56,7 @@ static void write_all_traces(const struct run *run) {
 static struct run *execute_fully(const struct scenario *scenario) {
     struct run_account *account = memory_new(1, sizeof *account);
     struct run *run = evaluate(scenario, &(struct run_options){.keep_probes = true}, NULL);
-    run_report_take(run, account);
+    run_report_take(run, NULL, account);
     struct text summary = {0};
     summary_json(run, "", &(struct summary_host){.version = "", .build = "", .is_deterministic = -1}, &summary);
     text_free(&summary);

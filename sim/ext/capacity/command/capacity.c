@@ -19,6 +19,7 @@
 #include "sim/ext/capacity/command/capacity_picture.h"
 #include "sim/ext/services/design/nesting.h"
 #include "sim/host/stop.h"
+#include "sim/report/load_words.h"
 #include "sim/report/simulated.h"
 #include "sim/study/sweep/grid.h"
 

@@ -4,6 +4,7 @@
 #include "sim/command/base/terminal/progress.h"
 #include "sim/command/base/terminal/table.h"
 #include "sim/host/stop.h"
+#include "sim/report/load_words.h"
 #include "sim/report/simulated.h"
 #include "sim/scenario/derive.h"
 

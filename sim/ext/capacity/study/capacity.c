@@ -15,6 +15,8 @@
 #include "sim/judge/rules/rules.h"
 #include "sim/judge/vacuous.h"
 #include "sim/report/expectation.h"
+#include "sim/report/findings/tell.h"
+#include "sim/report/load_words.h"
 #include "sim/report/reasons.h"
 #include "sim/scenario/derive.h"
 
@@ -150,11 +152,11 @@ static double fullest_share(const struct fullness *fullness) {
 
 static void judge_trial(const struct search *search, const struct run *run, struct backlogs *backlogs,
                         struct trial *trial) {
-    const struct phrase growth = backlogs_find_growth(backlogs, fullest_share(&trial->fullness) >= full_share).words;
-    trial->is_backlog = growth.text[0] != '\0';
+    const struct backlog_growth growth = backlogs_find_growth(backlogs, fullest_share(&trial->fullness) >= full_share);
+    trial->is_backlog = growth.per_second > 0;
     if (meets_requirements(run, &trial->failure)) {
         if (trial->is_backlog) {
-            text_add(&trial->failure, "%s", growth.text);
+            text_add(&trial->failure, "%s", backlog_growth_words(run->scenario, &growth).text);
         } else if (failed_share(trial->operations) > search->most_failed) {
             text_add(&trial->failure, "%.1f%% of the operations fail", 100 * failed_share(trial->operations));
         }
@@ -167,7 +169,7 @@ static struct run_options trial_options(struct backlogs **backlogs) {
 }
 
 static void add_failure(const struct run_finding *failure, struct trial *trial) {
-    text_add(&trial->failure, "%s: %s", finding_kinds[failure->kind].name, finding_words(failure).text);
+    text_add(&trial->failure, "%s: %s", finding_kinds[failure->fact.kind].name, finding_words(failure).text);
 }
 
 /* The findings take time, so only a load that holds otherwise gets them. */
@@ -176,7 +178,7 @@ static void take_findings(struct run *run, struct run_account *account, struct t
         return;
     }
     evaluation_finish(run);
-    run_report_take(run, account);
+    run_report_take(run, NULL, account);
     trial->findings = findings_copy(&account->findings);
     const struct run_finding *failure = account_failure(account);
     for (const struct run_expectation *it = run->result->expectations;
@@ -279,7 +281,7 @@ static void judge_as_written(const struct search *search, uint64_t seed, double 
     const struct run_options running = trial_options(&none);
     struct run *run = evaluate(scenario, &running, NULL);
     const struct run_finding failure = run_report_failure(run);
-    if (failure.kind != FINDING_KINDS && !run->was_stopped) {
+    if (failure.fact.kind != FINDING_KINDS && !run->was_stopped) {
         add_failure(&failure, trial);
     }
     run_free(run);
@@ -945,7 +947,7 @@ bool capacity_account(const struct scenario *scenario, const struct model_list *
     struct backlogs *none = NULL;
     const struct run_options running = trial_options(&none);
     struct run *run = evaluate(turned, &running, NULL);
-    run_report_take(run, account);
+    run_report_take(run, NULL, account);
     if (run->was_stopped) {
         stop_search(&search);
     }

@@ -1,11 +1,12 @@
 /* A capacity as JSON. */
 #include "sim/ext/capacity/study/capacity.h"
+#include "sim/report/load_words.h"
 
 static void put_resource(const struct capacity *capacity, uint32_t index, const char *key, struct json_writer *json) {
     const struct resource *resource = &capacity->fullness.resources[index];
     json_begin_object(json, key);
-    json_put_string(json, "name", resource->name);
-    json_put_string(json, "where", resource->where);
+    json_put_string(json, "name", resource_name(resource).text);
+    json_put_string(json, "where", resource_place(resource).text);
     if (resource->number > 0) {
         json_put_count(json, "number", resource->number);
     }

@@ -2,8 +2,8 @@
 #ifndef SIM_STUDY_CAPACITY_CURVE_H
 #define SIM_STUDY_CAPACITY_CURVE_H
 
-#include "sim/analysis/service/setting.h"
 #include "sim/ext/capacity/study/ranges.h"
+#include "sim/run/setting.h"
 
 enum { CURVE_MOST_POINTS = 12 };
 

@@ -40,7 +40,7 @@ static void print_text(struct check_run *run, const char *path, const struct jud
     struct text *out = &run->out;
     text_add(out, "%s: %s", path, verdict_name(judgement->verdict));
     for (uint32_t i = 0; i < judgement->finding_count; i++) {
-        const struct finding *finding = &judgement->findings[i];
+        const struct history_finding *finding = &judgement->findings[i];
         text_add(out, "%s%s", i == 0 ? " (" : ", ", finding->name);
         if (finding->count > 1) {
             text_add(out, " %" PRIu64 " times", finding->count);
@@ -48,7 +48,7 @@ static void print_text(struct check_run *run, const char *path, const struct jud
     }
     text_add(out, "%s\n", judgement->finding_count > 0 ? ")" : "");
     for (uint32_t i = 0; i < judgement->finding_count; i++) {
-        const struct finding *finding = &judgement->findings[i];
+        const struct history_finding *finding = &judgement->findings[i];
         text_add(out, "  %s", finding->name);
         if (finding->breaks != NULL) {
             text_add(out, ", which %s forbids", finding->breaks);
@@ -103,7 +103,7 @@ static void print_json(struct check_run *run, const char *path, const struct jud
     json_put_count(json, "operations", judgement->looked_at);
     json_begin_array(json, "anomalies");
     for (uint32_t i = 0; i < judgement->finding_count; i++) {
-        const struct finding *finding = &judgement->findings[i];
+        const struct history_finding *finding = &judgement->findings[i];
         json_begin_object(json, NULL);
         json_put_string(json, "name", finding->name);
         json_put_count(json, "count", finding->count);

@@ -42,7 +42,7 @@ void check_page_add(struct check_page *page, const char *path, const struct judg
     struct html_history *history = add(page, path);
     struct html_finding *findings = arena_alloc(&page->arena, (judgement->finding_count + 1) * sizeof *findings);
     for (uint32_t i = 0; i < judgement->finding_count; i++) {
-        const struct finding *from = &judgement->findings[i];
+        const struct history_finding *from = &judgement->findings[i];
         findings[i] = (struct html_finding){.name = keep(page, from->name),
                                             .breaks = from->breaks != NULL ? keep(page, from->breaks) : NULL,
                                             .count = from->count,

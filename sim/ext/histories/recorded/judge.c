@@ -192,7 +192,7 @@ static void merge(struct judgement *all, struct judgement *one) {
     all->looked_at += one->looked_at;
     all->verdict = one->verdict == VERDICT_INCONCLUSIVE ? one->verdict : all->verdict;
     for (uint32_t i = 0; i < one->finding_count; i++) {
-        struct finding *finding = &one->findings[i];
+        struct history_finding *finding = &one->findings[i];
         struct text *out = judgement_find(all, finding->name, finding->breaks);
         for (uint32_t k = 0; k < all->finding_count; k++) {
             all->findings[k].count += strcmp(all->findings[k].name, finding->name) == 0 ? finding->count - 1 : 0;
@@ -343,8 +343,8 @@ struct text *judgement_find(struct judgement *judgement, const char *name, const
     }
     judgement->findings = memory_reserve(judgement->findings, judgement->finding_count, &judgement->finding_capacity,
                                          sizeof *judgement->findings);
-    struct finding *finding = &judgement->findings[judgement->finding_count++];
-    *finding = (struct finding){.name = name, .breaks = breaks, .count = 1};
+    struct history_finding *finding = &judgement->findings[judgement->finding_count++];
+    *finding = (struct history_finding){.name = name, .breaks = breaks, .count = 1};
     return &finding->example;
 }
 

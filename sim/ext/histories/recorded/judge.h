@@ -76,7 +76,7 @@ struct judge_options {
 };
 
 /* One kind of violation in a history. */
-struct finding {
+struct history_finding {
     const char *name;   /* "G-single", "lost" */
     const char *breaks; /* the weakest level of isolation that it violates; NULL for other models */
     uint64_t count;
@@ -90,7 +90,7 @@ struct finding {
 struct judgement {
     enum verdict verdict;
     uint64_t looked_at; /* operations judged */
-    struct finding *findings;
+    struct history_finding *findings;
     uint32_t finding_count, finding_capacity;
     struct witness witness; /* for the first object that is not linearizable; else empty */
     struct text note;       /* remarks: why the verdict is inconclusive; counts that are not violations */

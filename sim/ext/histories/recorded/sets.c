@@ -109,7 +109,7 @@ static void list_element(const struct set_history *set, struct text *out, value_
 static void find_element(const struct set_history *set, struct judgement *judgement, const char *name, value_id value) {
     judgement_find(judgement, name, NULL);
     for (uint32_t i = 0; i < judgement->finding_count; i++) {
-        struct finding *finding = &judgement->findings[i];
+        struct history_finding *finding = &judgement->findings[i];
         if (strcmp(finding->name, name) == 0) {
             list_element(set, &finding->example, value, finding->count - 1);
         }

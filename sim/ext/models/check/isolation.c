@@ -286,7 +286,7 @@ void isolation_write(const struct cluster *cluster, const struct history *histor
 
 /* Describes the first anomaly, and names the others. */
 static void describe_anomaly(const struct judgement *judgement, struct check_result *result) {
-    const struct finding *finding = &judgement->findings[0];
+    const struct history_finding *finding = &judgement->findings[0];
     struct text meaning = {0}, others = {0};
     bool has_words = anomaly_explain(finding->name, &meaning);
     for (uint32_t i = 1; i < judgement->finding_count; i++) {
@@ -302,7 +302,7 @@ static void describe_anomaly(const struct judgement *judgement, struct check_res
 }
 
 /* The transaction that ended last comes first, because it has completed the anomaly. */
-static void name_transactions(const struct history *history, uint16_t workload, const struct finding *finding,
+static void name_transactions(const struct history *history, uint16_t workload, const struct history_finding *finding,
                               struct check_result *result) {
     uint32_t count;
     struct moment *events = list_events(history, workload, &count);

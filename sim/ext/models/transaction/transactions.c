@@ -352,7 +352,7 @@ static enum judge_level level_named(const char *name) {
 static void drop_allowed(struct judgement *judgement, enum judge_level level) {
     uint32_t kept = 0;
     for (uint32_t i = 0; i < judgement->finding_count; i++) {
-        struct finding *finding = &judgement->findings[i];
+        struct history_finding *finding = &judgement->findings[i];
         if (level_includes(level, level_named(finding->breaks))) {
             judgement->findings[kept++] = *finding;
             continue;

@@ -211,13 +211,13 @@ const char *txn_show(const struct txn_history *history, value_id value, char *te
     return values_show(&history->recorded->document.values, value, text, size);
 }
 
-static struct finding *newest_finding(const struct txn_history *history) {
+static struct history_finding *newest_finding(const struct txn_history *history) {
     assert(history->judgement->finding_count > 0);
     return &history->judgement->findings[history->judgement->finding_count - 1];
 }
 
 static void add_key(const struct txn_history *history, value_id key) {
-    struct finding *finding = newest_finding(history);
+    struct history_finding *finding = newest_finding(history);
     const struct value *value = &history->recorded->document.values.items[key];
     for (uint32_t i = 0; i < finding->key_count; i++) {
         if (finding->keys[i] == value->integer) {
@@ -236,7 +236,7 @@ const char *txn_name_key(const struct txn_history *history, value_id key, char *
 
 void txn_describe(const struct txn_history *history, struct text *out, const char *name, uint32_t txn) {
     char line[RECORDED_LINE_BYTES];
-    struct finding *finding = newest_finding(history);
+    struct history_finding *finding = newest_finding(history);
     assert(out == &finding->example);
     if (finding->invocation_count < VERDICT_EVENTS) {
         finding->invocations[finding->invocation_count++] = history->txns[txn].invoked;

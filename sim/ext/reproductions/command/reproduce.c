@@ -153,7 +153,7 @@ static void print_figures(const struct reproduce_work *work) {
 
 /* --quick makes few runs, so undecided figures do not count as a failure. */
 static enum exit_status status_of(const struct reproduce_work *work) {
-    enum finding finding = reproduction_finding(work->reproduction, work->measured);
+    enum agreement finding = reproduction_finding(work->reproduction, work->measured);
     return finding == FINDING_CONTRADICTS                       ? EXIT_BROKE
            : finding == FINDING_OPEN && !work->arguments->quick ? EXIT_INCONCLUSIVE
                                                                 : EXIT_HELD;

@@ -74,7 +74,7 @@ bool reproduce_read_figures(const struct reproduction *reproduction, const char 
                             struct text *error) {
     enum { NAME, OURS, LOW, HIGH, RUNS, FINDING };
     static const char *const columns[] = {"figure", "ours", "low", "high", "runs", "finding", NULL};
-    static const enum finding findings[] = {FINDING_AGREES, FINDING_CONTRADICTS, FINDING_OPEN, FINDING_BESIDE};
+    static const enum agreement findings[] = {FINDING_AGREES, FINDING_CONTRADICTS, FINDING_OPEN, FINDING_BESIDE};
     struct csv_table table;
     bool is_good = true;
     csv_table_open(&table, csv, strlen(csv), columns);

@@ -55,7 +55,7 @@ static bool is_too_narrow(const struct estimate *ours, uint64_t runs) {
     return ours->low == ours->high && runs < enough;
 }
 
-static enum finding judge(const struct figure *figure, const struct estimate *ours, uint64_t runs) {
+static enum agreement judge(const struct figure *figure, const struct estimate *ours, uint64_t runs) {
     bool is_inside = ours->low <= figure->given && figure->given <= ours->high;
     if (figure->comparison == COMPARISON_BESIDE || !figure->has_given) {
         return FINDING_BESIDE;
@@ -150,7 +150,7 @@ bool reproduction_measure(const struct reproduction *reproduction, struct store 
     return is_good;
 }
 
-enum finding reproduction_finding(const struct reproduction *reproduction, const struct measured *measured) {
+enum agreement reproduction_finding(const struct reproduction *reproduction, const struct measured *measured) {
     bool is_contradicted = false, is_open = false, agrees = false;
     for (uint32_t i = 0; i < reproduction->figure_count; i++) {
         is_contradicted = is_contradicted || measured[i].finding == FINDING_CONTRADICTS;
@@ -200,7 +200,7 @@ uint64_t reproduction_common_runs(const struct reproduction *reproduction, const
     return measured[0].runs;
 }
 
-const char *finding_word(enum finding finding) {
+const char *finding_word(enum agreement finding) {
     static const char *const words[] = {[FINDING_AGREES] = "agrees",
                                         [FINDING_CONTRADICTS] = "contradicts",
                                         [FINDING_OPEN] = "open: too few runs",
@@ -208,7 +208,7 @@ const char *finding_word(enum finding finding) {
     return words[finding];
 }
 
-const char *figure_finding_words(const struct figure *figure, enum finding finding) {
+const char *figure_finding_words(const struct figure *figure, enum agreement finding) {
     if (finding != FINDING_AGREES || figure->comparison == COMPARISON_EQUAL) {
         return finding_word(finding);
     }

@@ -87,7 +87,7 @@ void reproduction_free(struct reproduction *reproduction);
 
 /* ---- Figures ---- */
 
-enum finding {
+enum agreement {
     FINDING_AGREES,
     FINDING_CONTRADICTS,
     FINDING_OPEN,  /* there are too few runs to tell */
@@ -98,7 +98,7 @@ struct measured {
     struct estimate ours; /* without an interval: low and high are NaN */
     uint64_t runs;        /* number of runs that have a value */
     uint64_t example;     /* with STATISTIC_SHARE, the first seed whose value is not above the limit; 0: none */
-    enum finding finding;
+    enum agreement finding;
 };
 
 /* Measures each figure, from the stores of the experiments. */
@@ -106,7 +106,7 @@ bool reproduction_measure(const struct reproduction *reproduction, struct store 
                           struct measured *measured, struct text *error);
 
 /* The worst finding: "contradicts" is worse than "open", and "open" is worse than "agrees". */
-enum finding reproduction_finding(const struct reproduction *reproduction, const struct measured *measured);
+enum agreement reproduction_finding(const struct reproduction *reproduction, const struct measured *measured);
 
 /* The number of runs behind each figure; 0 if the figures differ in that. */
 uint64_t reproduction_common_runs(const struct reproduction *reproduction, const struct measured *measured);
@@ -128,9 +128,9 @@ void figure_show(const struct figure *figure, double value, const struct estimat
 /* The same without the unit. */
 void figure_show_number(const struct figure *figure, double value, const struct estimate *interval, struct text *out);
 
-const char *finding_word(enum finding finding); /* "agrees", "contradicts", ... */
+const char *finding_word(enum agreement finding); /* "agrees", "contradicts", ... */
 /* For readers: the same, except that only a match with a value is called agreement. */
-const char *figure_finding_words(const struct figure *figure, enum finding finding);
+const char *figure_finding_words(const struct figure *figure, enum agreement finding);
 bool figure_has_bound(const struct figure *figure);
 
 /* These write the matrix of the figures that have a cell, and the commands that run its examples. Both write nothing if

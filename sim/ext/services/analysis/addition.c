@@ -1,7 +1,7 @@
 /* What services add to the account: the backlogs of their tables and topics, and what they lose. */
 #include "sim/analysis/additions.h"
 #include "sim/ext/services/analysis/later_work.h"
-#include "sim/judge/findings/finding.h"
+#include "sim/measure/metric_name.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -77,21 +77,16 @@ static bool is_cache(const struct run *run, uint32_t system) {
 }
 
 /* The messages of topics have a finding of their own. */
-static void add_lost_changes(const struct run *run, struct findings *findings) {
-    const struct service_design *design = run->scenario->design;
-    for (uint32_t i = 0; design != NULL && i < design->table_count; i++) {
-        const struct design_table *table = &design->tables[i];
-        struct run_finding finding = {.kind = FINDING_WORK_LOST, .subject = phrase_of("changes in %s", table->name)};
-        if (table->kind != TABLE_TOPIC && !is_cache(run, table->system) &&
-            measures_value(run->measures, phrase_of("%s/effect.lost", table->name).text,
-                           measures_find_window(run->measures, "all"), &finding.most) &&
-            finding.most > 0) {
-            findings_add(findings, &finding);
-        }
-    }
+static double count_lost_changes(const struct run *run, uint32_t index) {
+    const struct design_table *table = &run->scenario->design->tables[index];
+    double lost = 0;
+    const bool is_known = table->kind != TABLE_TOPIC && !is_cache(run, table->system) &&
+                          measures_value(run->measures, metric_of_owner(table->name, "effect.lost").name,
+                                         measures_find_window(run->measures, "all"), &lost);
+    return is_known ? lost : 0;
 }
 
 const struct account_addition account_of_services = {.table_level = table_level,
                                                      .each_message = each_published,
                                                      .is_cache = is_cache,
-                                                     .add_lost_changes = add_lost_changes};
+                                                     .count_lost_changes = count_lost_changes};

@@ -2,8 +2,8 @@
 
 #include "sim/ext/services/report/lock_words.h"
 #include "sim/ext/services/report/request_work.h"
-#include "sim/report/causes/storm_words.h"
 #include "sim/report/fault_words.h"
+#include "sim/report/findings/tell.h"
 #include "sim/scenario/model_traits.h"
 
 #include <stdlib.h>

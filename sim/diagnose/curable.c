@@ -1,11 +1,11 @@
-#include "sim/judge/findings/curable.h"
+#include "sim/diagnose/curable.h"
 
 #include "sim/analysis/feed_facts.h"
 #include "sim/analysis/service/limits.h"
-#include "sim/analysis/service/setting.h"
 #include "sim/base/memory.h"
 #include "sim/load/workload_kind.h"
 #include "sim/run/checks/claimed.h"
+#include "sim/run/setting.h"
 #include "sim/scenario/model_traits.h"
 #include "sim/scenario/product/like.h"
 
@@ -32,39 +32,8 @@ bool curable_scenario(const struct scenario *scenario) {
            traits_have(&(struct traits){.model = target->model, .params = target->params}, TRAIT_COPIES);
 }
 
-static bool is_violation_of(const struct run_finding *finding, const char *name) {
+static bool is_violation_of(const struct finding *finding, const char *name) {
     return finding->kind == FINDING_VIOLATED && text_is_same(finding->about, name);
-}
-
-static bool is_about_system(enum finding_kind kind) {
-    switch (kind) {
-    case FINDING_VIOLATED:
-    case FINDING_EXCUSED:
-    case FINDING_NEEDLESS_FAILOVER:
-    case FINDING_REPLICA_LAGS:
-    case FINDING_SINGLE_POINT:
-        return true;
-    default:
-        return finding_kinds[kind].is_of_service;
-    }
-}
-
-const struct run_finding *curable_find(const struct findings *findings, const char *name) {
-    /* Clients with such a deadline cannot wait for a slow leader, so fewer elections alone would not serve them. */
-    const struct run_finding *failures = findings_find(findings, FINDING_REQUESTS_FAIL);
-    const bool is_hurried = failures != NULL && text_is_same(failures->limit.parameter, "deadline");
-    for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
-        if (name == NULL && is_hurried && it->kind == FINDING_NEEDLESS_FAILOVER) {
-            continue;
-        }
-        if (name == NULL && it->level != FINDING_NOTE && (is_about_system(it->kind) || it->limit.setting[0] != '\0')) {
-            return it;
-        }
-        if (name != NULL && (text_is_same(finding_kinds[it->kind].name, name) || is_violation_of(it, name))) {
-            return it;
-        }
-    }
-    return NULL;
 }
 
 /* A claim does not know how long a run is. But a retention that outlasts the run deletes nothing. */
@@ -91,10 +60,6 @@ bool curable_is_guaranteed(const struct scenario *scenario, const struct check *
     return is_claimed(scenario, check->name) || (is_implied && is_claimed(scenario, "linearizable"));
 }
 
-bool curable_lacks_celebrity(const struct run_finding *finding) {
-    return finding->kind == FINDING_UNDECIDED && text_is_same(finding->subject.text, LARGEST_FAN_OUT);
-}
-
 bool curable_is_expected(const struct scenario *scenario, const struct check *check) {
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {
         const struct expectation *it = &scenario->expectations[i];
@@ -105,7 +70,7 @@ bool curable_is_expected(const struct scenario *scenario, const struct check *ch
     return false;
 }
 
-bool curable_refutes(const struct run_finding *finding, const struct check *check) {
+bool curable_refutes(const struct finding *finding, const struct check *check) {
     if (check->is_timely) {
         return false;
     }
@@ -113,7 +78,7 @@ bool curable_refutes(const struct run_finding *finding, const struct check *chec
         is_violation_of(finding, "write.lost")) {
         return text_is_same(check->name, "no-lost-writes");
     }
-    if (finding->kind == FINDING_WORK_LOST && text_is_same(finding->subject.text, "messages")) {
+    if (finding->kind == FINDING_WORK_LOST && finding->form == FOUND_MESSAGES && !finding->is_per_million) {
         return text_is_same(check->name, "at-least-once");
     }
     if (finding->kind == FINDING_STALE_READS || finding->kind == FINDING_CONFLICTING_WRITES ||
@@ -123,7 +88,7 @@ bool curable_refutes(const struct run_finding *finding, const struct check *chec
     return is_violation_of(finding, check->name);
 }
 
-bool curable_is_unsafe(const struct run_finding *finding) {
+bool curable_is_unsafe(const struct finding *finding) {
     for (const struct check *check = checks; check->name != NULL; check++) {
         if (curable_refutes(finding, check)) {
             return true;
@@ -142,33 +107,21 @@ static bool has_planted_bug(const struct scenario *scenario) {
     return false;
 }
 
-const struct check *curable_broken_rule(const struct scenario *scenario, const struct findings *findings) {
-    for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
-        for (const struct check *check = checks; check->name != NULL; check++) {
-            if (!is_violation_of(it, check->name)) {
-                continue;
-            }
-            /* Overload excuses a claim of progress, but not an expectation. So only the claim shows a bug. */
-            const bool may_be_overload = check->is_timely && curable_is_expected(scenario, check);
-            if (has_planted_bug(scenario) || (!may_be_overload && curable_is_guaranteed(scenario, check))) {
-                return check;
-            }
-        }
+const struct check *curable_rule_broken_by(const struct scenario *scenario, const struct finding *finding) {
+    const struct check *check = finding->kind == FINDING_VIOLATED ? check_find(finding->about) : nullptr;
+    if (check == nullptr) {
+        return nullptr;
     }
-    return NULL;
+    /* Overload excuses a claim of progress, but not an expectation. So only the claim shows a bug. */
+    const bool may_be_overload = check->is_timely && curable_is_expected(scenario, check);
+    return has_planted_bug(scenario) || (!may_be_overload && curable_is_guaranteed(scenario, check)) ? check : nullptr;
 }
 
-bool curable_is_beyond_any_design(const struct scenario *scenario, const struct run_finding *finding) {
+bool curable_is_beyond_any_design(const struct scenario *scenario, const struct finding *finding) {
     const struct fault_periods periods = periods_find(scenario);
     const bool is_of_side = finding->kind == FINDING_REGION_DOWN || finding->kind == FINDING_WRITES_DOWN ||
                             finding->kind == FINDING_READS_DOWN;
     return is_of_side && finding->period <= periods.count &&
            limits_divides_clients(scenario, &periods, finding->period - 1) &&
            curable_is_guaranteed(scenario, check_find("linearizable"));
-}
-
-bool curable_by_settings(const struct scenario *scenario, const struct findings *findings) {
-    const struct run_finding *worst = curable_find(findings, NULL);
-    return worst != NULL && curable_scenario(scenario) && curable_broken_rule(scenario, findings) == NULL &&
-           !curable_is_beyond_any_design(scenario, worst);
 }

@@ -1,6 +1,6 @@
 /* Nodes that lag permanently: they run, but their logs do not grow while the others' do. */
-#ifndef SIM_REPORT_CAUSES_LAGGING_NODES_H
-#define SIM_REPORT_CAUSES_LAGGING_NODES_H
+#ifndef SIM_ANALYSIS_LAGGING_NODES_H
+#define SIM_ANALYSIS_LAGGING_NODES_H
 
 #include "sim/run/run.h"
 

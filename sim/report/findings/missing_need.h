@@ -1,7 +1,7 @@
 /* Which need of a system was not met, and which of its settings demands that. The needs are those that the model states
  * for plan_survival, so this works for any model. */
-#ifndef SIM_JUDGE_FINDINGS_MISSING_NEED_H
-#define SIM_JUDGE_FINDINGS_MISSING_NEED_H
+#ifndef SIM_REPORT_FINDINGS_MISSING_NEED_H
+#define SIM_REPORT_FINDINGS_MISSING_NEED_H
 
 #include "sim/run/words/phrase.h"
 #include "sim/scenario/scenario.h"

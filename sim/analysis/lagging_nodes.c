@@ -1,4 +1,4 @@
-#include "sim/report/causes/lagging_nodes.h"
+#include "sim/analysis/lagging_nodes.h"
 
 #include "sim/base/memory.h"
 

@@ -1,9 +1,8 @@
-#include "sim/report/story/quorum_events.h"
+#include "sim/analysis/leaders.h"
 
+#include "sim/analysis/faults.h"
 #include "sim/analysis/requests.h"
 #include "sim/base/compare.h"
-#include "sim/report/fault_words.h"
-#include "sim/run/words/names.h"
 #include "sim/scenario/places/regions.h"
 
 #include <stdlib.h>
@@ -13,26 +12,8 @@ enum { MOST_NODES = 64, MOST_LEADERSHIPS = 500 }; /* more would take too long to
 static const sim_time noticeable = SIM_SECOND; /* a shorter state is part of a failover */
 static const double noticeable_failures = 0.01;
 
-static const struct phrase nothing = {""};
-
-static struct phrase period_words(const struct run *run, struct interval period) {
-    if (period.until >= run->ended) {
-        return phrase_of("from %s on", phrase_clock(period.from).text);
-    }
-    return phrase_span(period.from, period.until);
-}
-
 static sim_time length_of(struct interval period) {
     return period.until - period.from;
-}
-
-/* "db/2 in Tokyo" */
-static struct phrase placed_node_words(const struct run *run, node_id node) {
-    const uint32_t region = cluster_region_of(run->cluster, node);
-    if (region == CONFIG_NO_REGION || names_by_place(run->scenario, node)) {
-        return names_node(run->scenario, node);
-    }
-    return phrase_of("%s in %s", cluster_name(run->cluster, node), region_place(&run->scenario->network, region));
 }
 
 /* ---- No leader ---- */
@@ -43,10 +24,10 @@ static struct interval term_within(const struct run *run, const struct leadershi
                              until < period.until ? until : period.until};
 }
 
-struct phrase missing_leader_words(const struct run *run, uint32_t system) {
+struct leaderless leaders_find_gaps(const struct run *run, uint32_t system) {
     enum { PARTS_OF_RUN = 10 };
     if (!system_needs_leader(run, system)) {
-        return nothing;
+        return (struct leaderless){};
     }
     const struct interval all = {run->scenario->warmup, run->ended};
     sim_time missing = 0, covered_until = all.from;
@@ -63,11 +44,9 @@ struct phrase missing_leader_words(const struct run *run, uint32_t system) {
     missing += all.until - covered_until;
     if (missing < noticeable || missing < length_of(all) / PARTS_OF_RUN ||
         requests_failed_share(run) < noticeable_failures) {
-        return nothing;
+        return (struct leaderless){};
     }
-    return phrase_of("for %s of %s, %s has no leader%s", phrase_time(missing).text, phrase_time(length_of(all)).text,
-                     run->scenario->systems[system].name,
-                     count > 1 ? phrase_of("; it elects %u leaders during the run", count).text : "");
+    return (struct leaderless){missing, count};
 }
 
 /* ---- A leader far away ---- */
@@ -115,12 +94,6 @@ static sim_time client_round_trip(const struct run *run, uint32_t system, node_i
     return count > 0 ? (sim_time)(sum / count) : 0;
 }
 
-struct seat {
-    node_id leader;
-    struct interval period;
-    sim_time to_clients, to_majority;
-};
-
 static sim_time distance_of(const struct seat *seat) {
     return seat->to_clients + seat->to_majority;
 }
@@ -143,10 +116,10 @@ static bool is_much_farther(const struct seat *one, const struct seat *other) {
     return difference >= least_difference && difference >= distance_of(other) / 2;
 }
 
-struct phrase far_leader_words(const struct run *run, uint32_t system) {
+bool leaders_find_far(const struct run *run, uint32_t system, struct far_leader *found) {
     const uint32_t count = measures_leadership_count(run->measures);
     if (!system_is_led(&run->scenario->systems[system]) || count > MOST_LEADERSHIPS) {
-        return nothing;
+        return false;
     }
     struct seat nearest = {.leader = NODE_NONE}, far = {.leader = NODE_NONE}, seat;
     for (uint32_t i = 0; i < count; i++) {
@@ -163,13 +136,29 @@ struct phrase far_leader_words(const struct run *run, uint32_t system) {
             far = seat;
         }
     }
-    if (far.leader == NODE_NONE) {
-        return nothing;
+    *found = (struct far_leader){far, nearest};
+    return far.leader != NODE_NONE;
+}
+
+bool system_needs_leader(const struct run *run, uint32_t system) {
+    if (!system_is_led(&run->scenario->systems[system])) {
+        return false;
     }
-    return phrase_of("%s, the leader is far away: with all nodes up, a round trip from %s takes %s to the clients and "
-                     "%s to a majority; from %s, these would take %s and %s",
-                     period_words(run, far.period).text, placed_node_words(run, far.leader).text,
-                     phrase_time(far.to_clients).text, phrase_time(far.to_majority).text,
-                     placed_node_words(run, nearest.leader).text, phrase_time(nearest.to_clients).text,
-                     phrase_time(nearest.to_majority).text);
+    if (run->ended == 0) {
+        return true;
+    }
+    for (uint32_t i = 0; i < measures_leadership_count(run->measures); i++) {
+        if (cluster_system_of(run->cluster, measures_leadership(run->measures, i)->leader) == system) {
+            return true;
+        }
+    }
+    const struct history *history = load_history(run->load);
+    for (uint32_t i = 0; i < history->count; i++) {
+        const struct operation *it = &history->operations[i];
+        if (it->outcome == OUTCOME_OK && operation_kinds[it->kind].writes &&
+            run->scenario->workloads[it->workload].target == system) {
+            return false;
+        }
+    }
+    return true;
 }

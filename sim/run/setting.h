@@ -1,6 +1,6 @@
 /* What all compared designs meet: where the clients are, what they do, and the fault. */
-#ifndef SIM_ANALYSIS_SERVICE_SETTING_H
-#define SIM_ANALYSIS_SERVICE_SETTING_H
+#ifndef SIM_RUN_SETTING_H
+#define SIM_RUN_SETTING_H
 
 #include "sim/run/words/phrase.h"
 #include "sim/scenario/scenario.h"

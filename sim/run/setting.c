@@ -1,7 +1,6 @@
-#include "sim/analysis/service/setting.h"
+#include "sim/run/setting.h"
 
 #include "sim/check/checks.h"
-#include "sim/judge/claims.h"
 #include "sim/machine/operation.h"
 #include "sim/run/checks/assumptions.h"
 #include "sim/scenario/places/regions.h"

@@ -1,9 +1,9 @@
-#include "sim/judge/findings/missing_need.h"
+#include "sim/report/findings/missing_need.h"
 
 #include "sim/analysis/service/cells.h"
 #include "sim/analysis/survival/needs.h"
 #include "sim/base/memory.h"
-#include "sim/report/findings/limit_words.h"
+#include "sim/diagnose/limit_setting.h"
 #include "sim/scenario/model_traits.h"
 
 #include <assert.h>

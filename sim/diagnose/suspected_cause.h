@@ -1,9 +1,8 @@
 /* The occasion of trouble: the fault, phase or load that a sentence blames for it. */
-#ifndef SIM_REPORT_CAUSES_SUSPECTED_CAUSE_H
-#define SIM_REPORT_CAUSES_SUSPECTED_CAUSE_H
+#ifndef SIM_DIAGNOSE_SUSPECTED_CAUSE_H
+#define SIM_DIAGNOSE_SUSPECTED_CAUSE_H
 
 #include "sim/analysis/time_series.h"
-#include "sim/run/words/phrase.h"
 
 enum occasion_kind { OCCASION_NONE, OCCASION_START, OCCASION_FAULT, OCCASION_PHASE, OCCASION_LOAD, OCCASION_TIME };
 
@@ -19,10 +18,6 @@ struct occasion {
 struct occasion occasion_of(const struct run *run, const struct course *course, struct interval period);
 struct occasion occasion_of_fault(const struct fault_occurrence *fault); /* NULL gives OCCASION_NONE */
 struct occasion occasion_of_load(const struct course *course);
-
-/* " when kv/1 crashes", " at 200 requests a second", or "". `is_overall`: they follow a share or a quantile of the
- * whole run, which must not read as that of the occasion. */
-struct phrase occasion_words(const struct run *run, struct occasion occasion, bool is_overall);
 
 /* The fault that began last before `at`, unless it has been over for a tenth of the run. If one hit a leader shortly
  * before that, it is the likelier cause. NULL: none. */

@@ -1,0 +1,12 @@
+/* A suspected cause in words. */
+#ifndef SIM_REPORT_CAUSES_SUSPECTED_CAUSE_WORDS_H
+#define SIM_REPORT_CAUSES_SUSPECTED_CAUSE_WORDS_H
+
+#include "sim/diagnose/suspected_cause.h"
+#include "sim/run/words/phrase.h"
+
+/* " when kv/1 crashes", " at 200 requests a second", or "". `is_overall`: they follow a share or a quantile of the
+ * whole run, which must not read as that of the occasion. */
+struct phrase occasion_words(const struct run *run, struct occasion occasion, bool is_overall);
+
+#endif
