@@ -289,6 +289,9 @@ static const char *const rare_states[] = {
 
 static const struct model_trait traits[] = {
     {TRAIT_COPIES, NULL, NULL},
+    {TRAIT_OFF_AT_ZERO, "anti_entropy", NULL},
+    {TRAIT_OFF_AT_ZERO, "speculate_after", NULL},
+    {TRAIT_OFF_AT_ZERO, "down_after", NULL},
     {TRAIT_REPLICAS, "n", NULL},
     {TRAIT_QUORUM, "r", "read_level=counts"},
     {TRAIT_QUORUM, "w", "write_level=counts"},

@@ -10,15 +10,15 @@
 static constexpr uint32_t usual_looks = 200;
 
 static sim_time next_look(const struct analysis *analysis) {
-    const sim_time at_fullness = fullness_next(analysis->fullness_watch),
+    const sim_time at_utilisation = utilisation_next(analysis->utilisation_watch),
                    at_backlogs = backlogs_next(analysis->backlogs);
-    return at_fullness < at_backlogs ? at_fullness : at_backlogs;
+    return at_utilisation < at_backlogs ? at_utilisation : at_backlogs;
 }
 
 static void look(struct run_watcher *watcher) {
     struct analysis *analysis = (struct analysis *)((char *)watcher - offsetof(struct analysis, watcher));
-    if (watcher->at == fullness_next(analysis->fullness_watch)) {
-        fullness_step(analysis->fullness_watch);
+    if (watcher->at == utilisation_next(analysis->utilisation_watch)) {
+        utilisation_step(analysis->utilisation_watch);
     }
     backlogs_look(analysis->backlogs);
     watcher->at = world_is_stopped(analysis->run->world) ? SIM_NEVER : next_look(analysis);
@@ -34,8 +34,8 @@ struct analysis *analysis_begin(struct run *run, const struct choice_setting *se
     hit_list_watch(run);
     analysis->run = run;
     analysis->table = table_begin(run, &analysis->setting, is_compared, &analysis->cells);
-    analysis->fullness_watch =
-        fullness_begin(run, run->scenario->design != nullptr ? FULLNESS_MOST_LOOKS : usual_looks);
+    analysis->utilisation_watch =
+        utilisation_begin(run, run->scenario->design != nullptr ? UTILISATION_MOST_LOOKS : usual_looks);
     analysis->backlogs = backlogs_new(run);
     analysis->watcher = (struct run_watcher){next_look(analysis), look};
     run->watcher = &analysis->watcher;
@@ -43,8 +43,8 @@ struct analysis *analysis_begin(struct run *run, const struct choice_setting *se
 }
 
 static void end_watch(struct analysis *analysis) {
-    analysis->fullness = fullness_end(analysis->fullness_watch);
-    analysis->fullness_watch = nullptr;
+    analysis->utilisation = utilisation_end(analysis->utilisation_watch);
+    analysis->utilisation_watch = nullptr;
     analysis->run->watcher = nullptr;
 }
 
@@ -54,13 +54,13 @@ void analysis_take_run(struct analysis *analysis) {
     if (run_is_whole(analysis->run)) {
         analysis->growth = backlogs_find_growth(analysis->backlogs, false);
     } else { /* the shares would be of a time that never came */
-        fullness_free(&analysis->fullness);
+        utilisation_free(&analysis->utilisation);
     }
 }
 
 void analysis_end(struct analysis *analysis) {
     const struct run *run = analysis->run;
-    assert(analysis->fullness_watch == nullptr && analysis->table != nullptr);
+    assert(analysis->utilisation_watch == nullptr && analysis->table != nullptr);
     if (run_is_whole(run)) {
         analysis->backlog = control_compare_backlogs(&analysis->control, run, analysis->backlogs, analysis->growth);
     }
@@ -74,13 +74,13 @@ void analysis_free(struct analysis *analysis) {
     if (analysis == nullptr) {
         return;
     }
-    if (analysis->fullness_watch != nullptr) {
+    if (analysis->utilisation_watch != nullptr) {
         end_watch(analysis);
     }
     if (analysis->table != nullptr) {
         table_abandon(analysis->table);
     }
-    fullness_free(&analysis->fullness);
+    utilisation_free(&analysis->utilisation);
     control_free(&analysis->control);
     backlogs_free(analysis->backlogs);
     free(analysis);

@@ -7,9 +7,9 @@
 #include "sim/analysis/utilisation.h"
 
 struct analysis {
-    struct choice_setting setting; /* the columns of the table */
-    struct run_cells cells;        /* the table of service */
-    struct fullness fullness;      /* empty for a run that has stopped early */
+    struct choice_setting setting;  /* the columns of the table */
+    struct run_cells cells;         /* the table of service */
+    struct utilisation utilisation; /* empty for a run that has stopped early */
     struct backlog_trouble backlog;
     struct hit_list hits;
     struct control control;
@@ -20,7 +20,7 @@ struct analysis {
     struct run_watcher watcher;
     struct run *run;
     struct table_measuring *table;
-    struct fullness_watch *fullness_watch;
+    struct utilisation_watch *utilisation_watch;
     struct backlogs *backlogs;
     struct backlog_growth growth; /* from analysis_take_run on */
 };

@@ -39,5 +39,5 @@ sources = [
 ]
 sources += ext_analysis
 analysis_lib = static_library('analysis', is_tuned ? run_command(join, sources, check: true).stdout().split('\n') : sources,
-  addition_lists['account'], c_args: small_args + seed_args, include_directories: root_includes, dependencies: cjson)
+  c_args: small_args + seed_args, include_directories: root_includes, dependencies: cjson)
 analyses = declare_dependency(link_with: analysis_lib, dependencies: runs)

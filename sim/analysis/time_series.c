@@ -8,16 +8,16 @@
 #include <math.h>
 #include <stdlib.h>
 
-sim_time course_time(const struct course *course, uint32_t slice) {
-    return course->duration / COURSE_SLICES * slice + course->duration % COURSE_SLICES * slice / COURSE_SLICES;
+sim_time time_series_time(const struct time_series *series, uint32_t slice) {
+    return series->duration / COURSE_SLICES * slice + series->duration % COURSE_SLICES * slice / COURSE_SLICES;
 }
 
-uint32_t course_slice_at(const struct course *course, sim_time at) {
-    double place = floor((double)at * COURSE_SLICES / (double)course->duration);
+uint32_t time_series_slice_at(const struct time_series *series, sim_time at) {
+    double place = floor((double)at * COURSE_SLICES / (double)series->duration);
     return place < 0 ? 0 : place < COURSE_SLICES ? (uint32_t)place : COURSE_SLICES - 1;
 }
 
-bool course_counts(const struct run *run, const struct operation *operation) {
+bool time_series_counts(const struct run *run, const struct operation *operation) {
     return evidence_is_asked(operation->kind) && !operation->is_expiry && operation->completed <= world_now(run->world);
 }
 
@@ -26,26 +26,26 @@ static double quantile_s(int64_t *times, uint32_t count, uint32_t permille) {
 }
 
 /* `times` holds the latencies in the order of their slices, and `first` is where the warm-up ends in it. */
-static void take_latencies(struct course *course, int64_t *times, uint32_t count, uint32_t first) {
+static void take_latencies(struct time_series *series, int64_t *times, uint32_t count, uint32_t first) {
     int64_t medians[COURSE_SLICES];
     uint32_t median_count = 0;
     int64_t *measured = memory_new(count - first, sizeof *measured);
     for (uint32_t i = first; i < count; i++) {
         measured[i - first] = times[i];
     }
-    course->p99_s = quantile_s(measured, count - first, 990);
+    series->p99_s = quantile_s(measured, count - first, 990);
     free(measured);
-    for (struct course_slice *slice = course->slices; slice < course->slices + COURSE_SLICES; slice++) {
+    for (struct time_slice *slice = series->slices; slice < series->slices + COURSE_SLICES; slice++) {
         slice->p99_s = quantile_s(times, slice->ok, 990);
         if (slice->ok > 0) {
             medians[median_count++] = quantile_of(times, slice->ok, 500);
         }
         times += slice->ok;
     }
-    course->calm_s = quantile_s(medians, median_count, 50);
+    series->calm_s = quantile_s(medians, median_count, 50);
 }
 
-sim_time course_started(const struct run *run) {
+sim_time time_series_started(const struct run *run) {
     bool *has_led = memory_new(run->scenario->system_count, sizeof *has_led);
     sim_time started = 0, fault = cluster_occurrence_count(run->cluster) > 0
                                       ? cluster_occurrence(run->cluster, 0)->start
@@ -60,7 +60,7 @@ sim_time course_started(const struct run *run) {
     return started;
 }
 
-uint64_t course_failures(const struct run *run) {
+uint64_t time_series_failures(const struct run *run) {
     const struct load_ended ended = load_ended(run->load);
     return ended.fail + ended.unknown;
 }
@@ -74,7 +74,7 @@ static double round_rate(const struct scenario *scenario, double measured) {
     return fabs(measured - own) <= 0.15 * own ? own : round(measured / unit) * unit;
 }
 
-static void take_requests(struct course *course, const struct run *run, const bool *has_waited) {
+static void take_requests(struct time_series *series, const struct run *run, const bool *has_waited) {
     const struct history *history = load_history(run->load);
     int64_t *times = memory_new(history->count, sizeof *times);
     uint32_t count = 0, first = 0;
@@ -85,7 +85,7 @@ static void take_requests(struct course *course, const struct run *run, const bo
         if (it->is_expiry || !measures_is_decided(run->measures, it)) {
             continue;
         }
-        struct course_slice *slice = &course->slices[course_slice_at(course, it->invoked)];
+        struct time_slice *slice = &series->slices[time_series_slice_at(series, it->invoked)];
         const bool waits = has_waited != NULL && has_waited[i];
         const bool is_ok = !waits && measures_is_served(run->measures, it);
         *(is_ok ? &slice->ok : &slice->failed) += 1;
@@ -95,11 +95,11 @@ static void take_requests(struct course *course, const struct run *run, const bo
         if (it->invoked < run->scenario->warmup) {
             first = count;
         } else {
-            *(is_ok ? &course->ok : &course->failed) += feed_sample_weight(it);
-            course->waited += waits ? feed_sample_weight(it) : 0;
-            course->rejected +=
+            *(is_ok ? &series->ok : &series->failed) += feed_sample_weight(it);
+            series->waited += waits ? feed_sample_weight(it) : 0;
+            series->rejected +=
                 is_ok && run->scenario->workloads[it->workload].kind == WORKLOAD_API && it->expected != 0;
-            course->failed_at_start += !is_ok && it->invoked < course->started ? feed_sample_weight(it) : 0;
+            series->failed_at_start += !is_ok && it->invoked < series->started ? feed_sample_weight(it) : 0;
             if (workload_kinds[run->scenario->workloads[it->workload].kind].start == NULL ||
                 it->offset != PAGE_AUDITED) {
                 requests += feed_sample_weight(it);
@@ -110,34 +110,34 @@ static void take_requests(struct course *course, const struct run *run, const bo
         }
     }
     if (ended > began) {
-        course->active = (struct interval){began, ended};
+        series->active = (struct interval){began, ended};
     }
     if (paused > began) {
-        course->rate = round_rate(run->scenario, requests * 1e9 / (double)(paused - began));
+        series->rate = round_rate(run->scenario, requests * 1e9 / (double)(paused - began));
     }
-    take_latencies(course, times, count, first);
+    take_latencies(series, times, count, first);
     free(times);
 }
 
-struct course course_of(const struct run *run, const bool *has_waited) {
-    struct course course = {.duration = run->scenario->duration, .started = course_started(run)};
-    take_requests(&course, run, has_waited);
-    FOR_ADDITIONS(it, result_additions, add_to_course) {
-        (*it)->add_to_course(run, &course);
+struct time_series time_series_of(const struct run *run, const bool *has_waited) {
+    struct time_series series = {.duration = run->scenario->duration, .started = time_series_started(run)};
+    take_requests(&series, run, has_waited);
+    FOR_ADDITIONS(it, evidence_additions, add_to_time_series) {
+        (*it)->add_to_time_series(run, &series);
     }
-    return course;
+    return series;
 }
 
-double course_slow_s(double calm_s) {
+double time_series_slow_s(double calm_s) {
     return fmax(fmin(20 * calm_s, 1), 0.1);
 }
 
-const struct operation *course_slowest(const struct run *run, struct interval period) {
+const struct operation *time_series_slowest(const struct run *run, struct interval period) {
     const struct history *history = load_history(run->load);
     const struct operation *slowest = NULL;
     for (uint32_t i = 0; i < history->count && history->operations[i].invoked < period.until; i++) {
         const struct operation *it = &history->operations[i];
-        if (it->invoked < period.from || !course_counts(run, it) || !measures_is_served(run->measures, it)) {
+        if (it->invoked < period.from || !time_series_counts(run, it) || !measures_is_served(run->measures, it)) {
             continue;
         }
         if (slowest == NULL || it->completed - it->invoked > slowest->completed - slowest->invoked) {

@@ -9,15 +9,15 @@
 
 enum { COURSE_SLICES = 200 };
 
-struct course_slice {
+struct time_slice {
     uint32_t ok, failed;
     double p99_s;   /* of the successful requests; NAN: none */
     double backlog; /* most messages that waited for the consumers of services */
 };
 
-struct course {
+struct time_series {
     sim_time duration;
-    struct course_slice slices[COURSE_SLICES];
+    struct time_slice slices[COURSE_SLICES];
     bool has_backlog;
     /* These leave out the warm-up. */
     uint64_t ok, failed;
@@ -32,21 +32,23 @@ struct course {
     sim_time started;    /* that time */
 };
 
-/* `has_waited` has a flag for each operation, or is NULL. table_course (sim/analysis/service/table.h) works them out.
+/* `has_waited` has a flag for each operation, or is NULL. table_time_series (sim/analysis/service/table.h) works them
+ * out.
  */
-struct course course_of(const struct run *run, const bool *has_waited);
-sim_time course_started(const struct run *run);  /* only `started`, which a lean run has too */
-uint64_t course_failures(const struct run *run); /* including the warm-up; also for a lean run */
+struct time_series time_series_of(const struct run *run, const bool *has_waited);
+sim_time time_series_started(const struct run *run);  /* only `started`, which a streaming run has too */
+uint64_t time_series_failures(const struct run *run); /* including the warm-up; also for a streaming run */
 
-sim_time course_time(const struct course *course, uint32_t slice); /* its beginning */
-uint32_t course_slice_at(const struct course *course, sim_time at);
+sim_time time_series_time(const struct time_series *series, uint32_t slice); /* its beginning */
+uint32_t time_series_slice_at(const struct time_series *series, sim_time at);
 
 /* The time from which users would call a request slow: 20 times that of calm times, but from 0.1 s to 1 s. */
-double course_slow_s(double calm_s);
+double time_series_slow_s(double calm_s);
 
 /* The successful request that took longest, of those that began in the period; NULL: none. */
-const struct operation *course_slowest(const struct run *run, struct interval period);
+const struct operation *time_series_slowest(const struct run *run, struct interval period);
 
-bool course_counts(const struct run *run, const struct operation *operation); /* users asked for it, and it has ended */
+bool time_series_counts(const struct run *run,
+                        const struct operation *operation); /* users asked for it, and it has ended */
 
 #endif

@@ -27,7 +27,7 @@ struct meter {
     uint32_t look; /* the last look that added to it */
 };
 
-struct fullness_watch {
+struct utilisation_watch {
     const struct scenario *scenario;
     const struct cluster *cluster;
     struct meter *meters; /* ascending by compare_meters */
@@ -63,7 +63,7 @@ static int compare_meters(const struct meter *a, const struct meter *b) {
     return a->number != b->number ? (a->number < b->number ? -1 : 1) : strcmp(a->name, b->name);
 }
 
-static struct meter *find_or_add_meter(struct fullness_watch *watch, struct meter wanted) {
+static struct meter *find_or_add_meter(struct utilisation_watch *watch, struct meter wanted) {
     uint32_t low = 0, high = watch->count;
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
@@ -81,13 +81,13 @@ static struct meter *find_or_add_meter(struct fullness_watch *watch, struct mete
     return &watch->meters[low];
 }
 
-static struct meter *meter_of(struct fullness_watch *watch, enum resource_kind kind, const char *name,
+static struct meter *meter_of(struct utilisation_watch *watch, enum resource_kind kind, const char *name,
                               uint32_t number) {
     return find_or_add_meter(watch, (struct meter){.node = watch->node, .kind = kind, .name = name, .number = number});
 }
 
 /* A resource counts once in each look, although two groups of consumers may tell of the same partition. */
-static void note(struct fullness_watch *watch, enum resource_kind kind, const char *name, uint32_t number,
+static void note(struct utilisation_watch *watch, enum resource_kind kind, const char *name, uint32_t number,
                  double share) {
     struct meter *meter = share > 0 ? meter_of(watch, kind, name, number) : NULL;
     if (meter != NULL && meter->look != watch->look) {
@@ -100,11 +100,11 @@ static void on_usage(void *context, const char *name, uint32_t number, double sh
     note(context, RESOURCE_OF_MODEL, name, number, share);
 }
 
-static const struct system_config *system_of(const struct fullness_watch *watch, node_id node) {
+static const struct system_config *system_of(const struct utilisation_watch *watch, node_id node) {
     return cluster_system(watch->cluster, cluster_system_of(watch->cluster, node));
 }
 
-static void look(struct fullness_watch *watch) {
+static void look(struct utilisation_watch *watch) {
     const struct cluster *cluster = watch->cluster;
     watch->look++;
     for (node_id node = 0; node < cluster_node_count(cluster); node++) {
@@ -123,7 +123,7 @@ static void look(struct fullness_watch *watch) {
 }
 
 /* Ends a period. It counts for each system in which a node's cores were full, or its port. */
-static void end_period(struct fullness_watch *watch, uint32_t system_count) {
+static void end_period(struct utilisation_watch *watch, uint32_t system_count) {
     const sim_time now = world_now(cluster_world(watch->cluster)), length = now - watch->period_began;
     for (uint32_t index = 0; index < system_count; index++) {
         const struct system_config *system = cluster_system(watch->cluster, index);
@@ -145,7 +145,7 @@ static void end_period(struct fullness_watch *watch, uint32_t system_count) {
 }
 
 struct link_reading {
-    struct fullness_watch *watch;
+    struct utilisation_watch *watch;
     double factor;
 };
 
@@ -158,7 +158,7 @@ static void on_link(void *context, const struct link_usage *usage) {
 }
 
 /* Adds the busy times so far, each multiplied by `factor`. */
-static void read_counters(struct fullness_watch *watch, double factor) {
+static void read_counters(struct utilisation_watch *watch, double factor) {
     cluster_tell_links(watch->cluster, on_link, &(struct link_reading){watch, factor});
     for (node_id node = 0; node < cluster_node_count(watch->cluster); node++) {
         const struct disk_work disk = cluster_disk_work(watch->cluster, node);
@@ -182,9 +182,9 @@ static void read_counters(struct fullness_watch *watch, double factor) {
 
 /* ---- Results ---- */
 
-const struct resource *fullness_find(const struct fullness *fullness, const struct resource *like) {
-    for (uint32_t i = 0; i < fullness->count; i++) {
-        const struct resource *resource = &fullness->resources[i];
+const struct resource *utilisation_find(const struct utilisation *utilisation, const struct resource *like) {
+    for (uint32_t i = 0; i < utilisation->count; i++) {
+        const struct resource *resource = &utilisation->resources[i];
         if (resource->system == like->system && strcmp(resource->name, like->name) == 0) {
             return resource;
         }
@@ -199,13 +199,13 @@ static struct resource_end end_of(const char *key, const char *name) {
     return end;
 }
 
-static struct resource_end end_at(const struct fullness_watch *watch, node_id end) {
+static struct resource_end end_at(const struct utilisation_watch *watch, node_id end) {
     const char *key = cluster_name(watch->cluster, end);
     return end < cluster_node_count(watch->cluster) ? end_of(key, names_node(watch->scenario, end).text)
                                                     : end_of(key, key);
 }
 
-static void find_ends(const struct fullness_watch *watch, const struct meter *meter, struct resource *resource) {
+static void find_ends(const struct utilisation_watch *watch, const struct meter *meter, struct resource *resource) {
     const struct network_config *network = &watch->scenario->network;
     const struct link_usage *link = &meter->link;
     if (meter->kind != RESOURCE_LINK) {
@@ -221,7 +221,8 @@ static void find_ends(const struct fullness_watch *watch, const struct meter *me
     }
 }
 
-static void keep_fullest(struct fullness *fullness, const struct fullness_watch *watch, const struct meter *meter) {
+static void keep_fullest(struct utilisation *utilisation, const struct utilisation_watch *watch,
+                         const struct meter *meter) {
     struct resource resource = {.kind = meter->kind,
                                 .system = cluster_system_of(watch->cluster, meter->node),
                                 .node = meter->node,
@@ -230,12 +231,13 @@ static void keep_fullest(struct fullness *fullness, const struct fullness_watch 
     snprintf(resource.name, sizeof resource.name, "%s%s", meter->kind == RESOURCE_POOL ? USAGE_POOL_PREFIX : "",
              meter->name);
     find_ends(watch, meter, &resource);
-    const struct resource *known = fullness_find(fullness, &resource);
+    const struct resource *known = utilisation_find(utilisation, &resource);
     if (known == NULL) {
-        fullness->resources = memory_grow(fullness->resources, fullness->count, sizeof *fullness->resources);
-        fullness->resources[fullness->count++] = resource;
+        utilisation->resources =
+            memory_grow(utilisation->resources, utilisation->count, sizeof *utilisation->resources);
+        utilisation->resources[utilisation->count++] = resource;
     } else if (resource.share > known->share) {
-        fullness->resources[known - fullness->resources] = resource;
+        utilisation->resources[known - utilisation->resources] = resource;
     }
 }
 
@@ -261,15 +263,15 @@ bool resource_may_wait_for(const struct resource *resource, const struct resourc
 }
 
 /* Syncs are the cause only if nothing else is half full. */
-static void put_cause_first(const struct fullness *fullness) {
-    struct resource *resources = fullness->resources;
+static void put_cause_first(const struct utilisation *utilisation) {
+    struct resource *resources = utilisation->resources;
     uint32_t fullest = 0;
-    while (fullest < fullness->count && resources[fullest].kind == RESOURCE_SYNCS) {
+    while (fullest < utilisation->count && resources[fullest].kind == RESOURCE_SYNCS) {
         fullest++;
     }
-    fullest = fullest < fullness->count && resources[fullest].share >= 0.5 ? fullest : 0;
+    fullest = fullest < utilisation->count && resources[fullest].share >= 0.5 ? fullest : 0;
     uint32_t cause = fullest;
-    for (uint32_t i = fullest; i < fullness->count; i++) {
+    for (uint32_t i = fullest; i < utilisation->count; i++) {
         bool is_near = resources[i].share >= resources[fullest].share * (1 - nearly_as_full);
         cause = is_near && is_more_basic(&resources[i], &resources[cause]) ? i : cause;
     }
@@ -278,18 +280,18 @@ static void put_cause_first(const struct fullness *fullness) {
     resources[0] = first;
 }
 
-static struct fullness conclude(const struct fullness_watch *watch) {
-    struct fullness fullness = {0};
+static struct utilisation conclude(const struct utilisation_watch *watch) {
+    struct utilisation utilisation = {0};
     for (uint32_t i = 0; i < watch->count; i++) {
         if (watch->meters[i].share > 1e-9) {
-            keep_fullest(&fullness, watch, &watch->meters[i]);
+            keep_fullest(&utilisation, watch, &watch->meters[i]);
         }
     }
-    if (fullness.count > 0) {
-        qsort(fullness.resources, fullness.count, sizeof *fullness.resources, fullest_first);
-        put_cause_first(&fullness);
+    if (utilisation.count > 0) {
+        qsort(utilisation.resources, utilisation.count, sizeof *utilisation.resources, fullest_first);
+        put_cause_first(&utilisation);
     }
-    return fullness;
+    return utilisation;
 }
 
 /* ---- The run ---- */
@@ -307,8 +309,8 @@ static struct interval active_time(const struct scenario *scenario) {
     return active.from < active.until ? active : (struct interval){scenario->warmup, scenario->duration};
 }
 
-struct fullness_watch *fullness_begin(const struct run *run, uint32_t most_looks) {
-    struct fullness_watch *watch = memory_new(1, sizeof *watch);
+struct utilisation_watch *utilisation_begin(const struct run *run, uint32_t most_looks) {
+    struct utilisation_watch *watch = memory_new(1, sizeof *watch);
     const uint32_t affordable = MOST_NODE_LOOKS / cluster_node_count(run->cluster);
     watch->scenario = run->scenario;
     watch->cluster = run->cluster;
@@ -327,7 +329,7 @@ struct fullness_watch *fullness_begin(const struct run *run, uint32_t most_looks
 }
 
 /* Each look falls at an irregular moment of its interval, so that looks never keep step with periodic work. */
-sim_time fullness_next(const struct fullness_watch *watch) {
+sim_time utilisation_next(const struct utilisation_watch *watch) {
     if (watch->step == 0) {
         return watch->active.from;
     }
@@ -339,7 +341,7 @@ sim_time fullness_next(const struct fullness_watch *watch) {
     return watch->active.from + (sim_time)(length * (watch->step - 1 + within) / watch->looks);
 }
 
-void fullness_step(struct fullness_watch *watch) {
+void utilisation_step(struct utilisation_watch *watch) {
     const double length = (double)(watch->active.until - watch->active.from);
     const uint32_t system_count = cluster_configuration(watch->cluster)->system_count;
     if (watch->step == 0) {
@@ -356,23 +358,24 @@ void fullness_step(struct fullness_watch *watch) {
     watch->step++;
 }
 
-static void keep_most_crowded(struct fullness *fullness, uint32_t system, enum resource_kind kind, sim_time time) {
-    if (time > fullness->crowded_time) {
-        fullness->crowded_system = system;
-        fullness->crowded_kind = kind;
-        fullness->crowded_time = time;
+static void keep_most_crowded(struct utilisation *utilisation, uint32_t system, enum resource_kind kind,
+                              sim_time time) {
+    if (time > utilisation->crowded_time) {
+        utilisation->crowded_system = system;
+        utilisation->crowded_kind = kind;
+        utilisation->crowded_time = time;
     }
 }
 
-struct fullness fullness_end(struct fullness_watch *watch) {
-    struct fullness fullness = {0};
-    if (fullness_next(watch) == SIM_NEVER) {
-        fullness = conclude(watch);
-        fullness.rates = watch->rates;
+struct utilisation utilisation_end(struct utilisation_watch *watch) {
+    struct utilisation utilisation = {0};
+    if (utilisation_next(watch) == SIM_NEVER) {
+        utilisation = conclude(watch);
+        utilisation.rates = watch->rates;
         watch->rates = NULL;
         for (uint32_t i = 0; i < cluster_configuration(watch->cluster)->system_count; i++) {
-            keep_most_crowded(&fullness, i, RESOURCE_CORES, watch->crowded_times[i]);
-            keep_most_crowded(&fullness, i, RESOURCE_PORT, watch->jammed_times[i]);
+            keep_most_crowded(&utilisation, i, RESOURCE_CORES, watch->crowded_times[i]);
+            keep_most_crowded(&utilisation, i, RESOURCE_PORT, watch->jammed_times[i]);
         }
     }
     free(watch->core_times);
@@ -382,23 +385,23 @@ struct fullness fullness_end(struct fullness_watch *watch) {
     free(watch->rates);
     free(watch->meters);
     free(watch);
-    return fullness;
+    return utilisation;
 }
 
-struct fullness fullness_measure(struct run *run) {
-    struct fullness_watch *watch = fullness_begin(run, FULLNESS_MOST_LOOKS);
-    while (fullness_next(watch) != SIM_NEVER && !run->was_stopped) {
-        run_until(run, fullness_next(watch));
-        fullness_step(watch);
+struct utilisation utilisation_measure(struct run *run) {
+    struct utilisation_watch *watch = utilisation_begin(run, UTILISATION_MOST_LOOKS);
+    while (utilisation_next(watch) != SIM_NEVER && !run->was_stopped) {
+        run_until(run, utilisation_next(watch));
+        utilisation_step(watch);
     }
     if (!run->was_stopped) {
         run_until(run, run->scenario->duration);
     }
-    return fullness_end(watch);
+    return utilisation_end(watch);
 }
 
-void fullness_free(struct fullness *fullness) {
-    free(fullness->resources);
-    free(fullness->rates);
-    *fullness = (struct fullness){0};
+void utilisation_free(struct utilisation *utilisation) {
+    free(utilisation->resources);
+    free(utilisation->rates);
+    *utilisation = (struct utilisation){0};
 }

@@ -36,7 +36,7 @@ struct resource {
     double share;                       /* from 0 to 1 */
 };
 
-struct fullness {
+struct utilisation {
     /* Those that were used at all. The first limits the run most; the others follow by their shares. */
     struct resource *resources;
     uint32_t count;
@@ -49,22 +49,22 @@ struct fullness {
 
 #define FULL_SHARE 0.95 /* a resource that is this busy makes its users wait */
 
-enum { FULLNESS_MOST_LOOKS = 2000 };
+enum { UTILISATION_MOST_LOOKS = 2000 };
 
-/* For a caller that advances a prepared run itself: it calls fullness_step whenever the run has reached fullness_next.
- * fullness_end frees the watch. Its result is empty if the run ended before the last step. */
-struct fullness_watch;
-struct fullness_watch *fullness_begin(const struct run *run, uint32_t most_looks);
-sim_time fullness_next(const struct fullness_watch *watch); /* SIM_NEVER: all steps are done */
-void fullness_step(struct fullness_watch *watch);
-struct fullness fullness_end(struct fullness_watch *watch);
+/* For a caller that advances a prepared run itself: it calls utilisation_step whenever the run has reached
+ * utilisation_next. utilisation_end frees the watch. Its result is empty if the run ended before the last step. */
+struct utilisation_watch;
+struct utilisation_watch *utilisation_begin(const struct run *run, uint32_t most_looks);
+sim_time utilisation_next(const struct utilisation_watch *watch); /* SIM_NEVER: all steps are done */
+void utilisation_step(struct utilisation_watch *watch);
+struct utilisation utilisation_end(struct utilisation_watch *watch);
 
 /* Executes a prepared run to its end, like run_until. */
-struct fullness fullness_measure(struct run *run);
-void fullness_free(struct fullness *fullness);
+struct utilisation utilisation_measure(struct run *run);
+void utilisation_free(struct utilisation *utilisation);
 
 /* The resource of the same system and name; NULL: it was not used. */
-const struct resource *fullness_find(const struct fullness *fullness, const struct resource *like);
+const struct resource *utilisation_find(const struct utilisation *utilisation, const struct resource *like);
 
 /* Whether a resource also fills up while it waits for `other`: threads for cores, or a partition for threads. */
 bool resource_may_wait_for(const struct resource *resource, const struct resource *other);

@@ -30,24 +30,26 @@ static enum blame try_without(const struct run *run, uint32_t fault, struct symp
 }
 
 /* That a fault is needed does not make it enough. So "when" needs a run that has only the named faults. */
-static struct occasion confirm(const struct run *run, struct occasion occasion, struct symptom_test symptom) {
+static struct suspected_cause confirm(const struct run *run, struct suspected_cause suspected_cause,
+                                      struct symptom_test symptom) {
     const struct scenario *scenario = run->scenario;
-    if (occasion.fault == NULL || occasion.is_unproven || scenario->fault_count == 1u + (occasion.also != NULL)) {
-        return occasion;
+    if (suspected_cause.fault == NULL || suspected_cause.is_unproven ||
+        scenario->fault_count == 1u + (suspected_cause.also != NULL)) {
+        return suspected_cause;
     }
     bool *keeps = memory_new(scenario->fault_count, sizeof *keeps);
-    keeps[occasion.fault->fault] = true;
-    if (occasion.also != NULL) {
-        keeps[occasion.also->fault] = true;
+    keeps[suspected_cause.fault->fault] = true;
+    if (suspected_cause.also != NULL) {
+        keeps[suspected_cause.also->fault] = true;
     }
     struct scenario *only = derive_with_faults(scenario, keeps);
     if (!appears_in(run, only, symptom)) {
-        occasion.is_unproven = true;
-        occasion.also = NULL;
+        suspected_cause.is_unproven = true;
+        suspected_cause.also = NULL;
     }
     scenario_free(only);
     free(keeps);
-    return occasion;
+    return suspected_cause;
 }
 
 /* ---- Missed goals ---- */
@@ -81,9 +83,9 @@ static void read_miss(const struct run *run, const struct rerun *rerun, void *am
     *(double *)amount = excess_in(run, missed->goal, missed->period);
 }
 
-struct occasion blame_goal(const struct run *run, const struct fault_occurrence *fault, const struct expectation *goal,
-                           struct interval period) {
-    assert(fault != NULL && !run->options.is_lean);
+struct suspected_cause blame_goal(const struct run *run, const struct fault_occurrence *fault,
+                                  const struct expectation *goal, struct interval period) {
+    assert(fault != NULL && !run_is_streaming(run));
     struct missed_goal missed = {goal, period};
     if (fault_is_random(&run->scenario->faults[fault->fault])) { /* other seeds have it at other times */
         missed.period = (struct interval){0, run->ended};
@@ -95,9 +97,9 @@ struct occasion blame_goal(const struct run *run, const struct fault_occurrence 
         {RERUN_SCENARIO, .only = &counted, .needs_operations = true, .read = read_miss, .context = &missed}};
     double remaining = 0;
     const enum blame blame = try_without(run, fault->fault, symptom, &remaining);
-    struct occasion occasion = occasion_of_fault(blame == BLAME_INNOCENT ? NULL : fault);
-    occasion.is_unproven = blame == BLAME_UNPROVEN;
-    return confirm(run, occasion, symptom);
+    struct suspected_cause suspected_cause = suspected_cause_of_fault(blame == BLAME_INNOCENT ? NULL : fault);
+    suspected_cause.is_unproven = blame == BLAME_UNPROVEN;
+    return confirm(run, suspected_cause, symptom);
 }
 
 /* ---- Violated checks ---- */
@@ -138,12 +140,12 @@ static bool is_violated_without_faults(const struct run *run, struct symptom_tes
     return is_violated;
 }
 
-struct occasion blame_check(const struct run *run, const struct run_check *check,
-                            const struct fault_occurrence *likeliest, bool *needs_no_fault) {
+struct suspected_cause blame_check(const struct run *run, const struct run_check *check,
+                                   const struct fault_occurrence *likeliest, bool *needs_no_fault) {
     const struct expectation expectation = expectation_of(run->scenario, check);
     const struct symptom_test symptom = {1, {RERUN_SCENARIO, .only = &expectation, .read = read_violation}};
     bool *is_tried = memory_new(run->scenario->fault_count, sizeof *is_tried);
-    struct occasion found = occasion_of_fault(NULL);
+    struct suspected_cause found = suspected_cause_of_fault(NULL);
     bool is_proven = false;
     const struct fault_occurrence *suspect = likeliest != NULL ? likeliest : next_suspect(run, check, is_tried);
     for (; suspect != NULL && !is_proven; suspect = next_suspect(run, check, is_tried)) {
@@ -152,7 +154,7 @@ struct occasion blame_check(const struct run *run, const struct run_check *check
         is_tried[suspect->fault] = true;
         is_proven = blame == BLAME_GUILTY;
         if (is_proven || (blame == BLAME_UNPROVEN && found.fault == NULL)) {
-            found = occasion_of_fault(suspect);
+            found = suspected_cause_of_fault(suspect);
             found.is_unproven = !is_proven;
         }
     }

@@ -7,15 +7,15 @@
 #include "sim/diagnose/suspected_cause.h"
 #include "sim/judge/result.h"
 
-/* The occasion of this fault, with what reruns say about it; OCCASION_NONE if the goal is missed in `period` without
- * it too. The run is not lean. */
-struct occasion blame_goal(const struct run *run, const struct fault_occurrence *fault, const struct expectation *goal,
-                           struct interval period);
+/* The occasion of this fault, with what reruns say about it; SUSPECTED_NONE if the goal is missed in `period` without
+ * it too. The run is not streaming. */
+struct suspected_cause blame_goal(const struct run *run, const struct fault_occurrence *fault,
+                                  const struct expectation *goal, struct interval period);
 
-/* The fault to name for a violated check; OCCASION_NONE: none. `likeliest` is tried first, and may be NULL.
+/* The fault to name for a violated check; SUSPECTED_NONE: none. `likeliest` is tried first, and may be NULL.
  * `*needs_no_fault` says that the check is violated without any fault, too. */
-struct occasion blame_check(const struct run *run, const struct run_check *check,
-                            const struct fault_occurrence *likeliest, bool *needs_no_fault);
+struct suspected_cause blame_check(const struct run *run, const struct run_check *check,
+                                   const struct fault_occurrence *likeliest, bool *needs_no_fault);
 
 double run_lost_writes(const struct run *run);
 /* Whether the `lost` writes go if the system's clocks agree. `*remaining` is as for blame_test. */

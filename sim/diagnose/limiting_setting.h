@@ -1,5 +1,6 @@
 /* Finds the limit behind a finding. A limit is a suspect if it was hit in the finding's period, and more often than in
- * the twin. It is named only if a further run, in which it is raised, loses the finding or has at most half of it. */
+ * the control run. It is named only if a further run, in which it is raised, loses the finding or has at most half of
+ * it. */
 #ifndef SIM_DIAGNOSE_LIMITING_SETTING_H
 #define SIM_DIAGNOSE_LIMITING_SETTING_H
 

@@ -69,8 +69,8 @@ static void watch_replay(void *context, struct run *replay) {
 static void replay_until(struct cause_search *search, sim_time until) {
     const struct run *run = search->run;
     const sim_time duration = run->scenario->duration;
-    const struct run_options options = {.tie_salt = run->options.tie_salt,
-                                        .skips_claims = true,
+    const struct run_options options = {.checks = CHECKS_NO_CLAIMS,
+                                        .tie_salt = run->options.tie_salt,
                                         .catches_assertions = true,
                                         .watch = watch_replay,
                                         .watch_context = search};

@@ -2,7 +2,7 @@
 
 #include "sim/analysis/faults.h"
 
-const struct fault_occurrence *occasion_fault_before(const struct run *run, sim_time at) {
+const struct fault_occurrence *suspected_cause_fault_before(const struct run *run, sim_time at) {
     const sim_time tenth = run->scenario->duration / 10;
     const struct fault_occurrence *last = NULL;
     for (uint32_t i = cluster_occurrence_count(run->cluster); i-- > 0;) {
@@ -21,41 +21,42 @@ const struct fault_occurrence *occasion_fault_before(const struct run *run, sim_
     return last;
 }
 
-struct occasion occasion_of_fault(const struct fault_occurrence *fault) {
-    return (struct occasion){.kind = fault != NULL ? OCCASION_FAULT : OCCASION_NONE, .fault = fault};
+struct suspected_cause suspected_cause_of_fault(const struct fault_occurrence *fault) {
+    return (struct suspected_cause){.kind = fault != NULL ? SUSPECTED_FAULT : SUSPECTED_NONE, .fault = fault};
 }
 
-struct occasion occasion_of_load(const struct course *course) {
-    return (struct occasion){.kind = course->rate > 0 ? OCCASION_LOAD : OCCASION_NONE, .rate = course->rate};
+struct suspected_cause suspected_cause_of_load(const struct time_series *series) {
+    return (struct suspected_cause){.kind = series->rate > 0 ? SUSPECTED_LOAD : SUSPECTED_NONE, .rate = series->rate};
 }
 
 /* Requests that began shortly before a fault are the first to suffer. Trouble that lasts for most of the run, or began
  * long before the fault, is due to the load. */
-struct occasion occasion_of(const struct run *run, const struct course *course, struct interval period) {
+struct suspected_cause suspected_cause_of(const struct run *run, const struct time_series *series,
+                                          struct interval period) {
     const sim_time reach = run->scenario->duration / 50;
-    const struct fault_occurrence *fault = occasion_fault_before(run, period.from + reach);
+    const struct fault_occurrence *fault = suspected_cause_fault_before(run, period.from + reach);
     const bool was_there =
-        fault != NULL && period.from <= course->active.from + reach && period.from < fault->start - reach / 2;
-    if (period.from < course->started && period.until < course->started + 2 * SIM_SECOND) {
-        return (struct occasion){.kind = OCCASION_START};
+        fault != NULL && period.from <= series->active.from + reach && period.from < fault->start - reach / 2;
+    if (period.from < series->started && period.until < series->started + 2 * SIM_SECOND) {
+        return (struct suspected_cause){.kind = SUSPECTED_START};
     }
     if (fault != NULL && !was_there) {
-        return occasion_of_fault(fault);
+        return suspected_cause_of_fault(fault);
     }
     for (uint32_t i = 0; i < run->scenario->phase_count; i++) {
         const struct phase_config *phase = &run->scenario->phases[i];
         if (phase->rate > 1 && phase->at <= period.from + reach && period.from < phase->at + phase->length) {
-            return (struct occasion){.kind = OCCASION_PHASE, .rate = phase->rate};
+            return (struct suspected_cause){.kind = SUSPECTED_PHASE, .rate = phase->rate};
         }
     }
-    const bool is_long = period.until - period.from > (course->active.until - course->active.from) / 2;
-    if (course->rate > 0 && (is_long || cluster_occurrence_count(run->cluster) == 0)) {
-        return occasion_of_load(course);
+    const bool is_long = period.until - period.from > (series->active.until - series->active.from) / 2;
+    if (series->rate > 0 && (is_long || cluster_occurrence_count(run->cluster) == 0)) {
+        return suspected_cause_of_load(series);
     }
     /* A fault also catches slow requests that began earlier. */
-    fault = occasion_fault_before(run, period.from + SIM_SECOND);
+    fault = suspected_cause_fault_before(run, period.from + SIM_SECOND);
     if (fault != NULL && fault->start > period.from && fault->start < period.until && !was_there) {
-        return occasion_of_fault(fault);
+        return suspected_cause_of_fault(fault);
     }
-    return (struct occasion){.kind = OCCASION_TIME, .at = period.from};
+    return (struct suspected_cause){.kind = SUSPECTED_TIME, .at = period.from};
 }

@@ -77,13 +77,14 @@ static struct control go_on_without_faults(struct run *run, struct backlogs *bac
         backlogs_free(backlogs);
         return (struct control){};
     }
-    table_take_twin(table, run, collector);
+    table_take_control(table, run, collector);
     return control_of_run(run, backlogs);
 }
 
 static struct run *repeat(const struct run *run, bool streams, const struct choice_setting *setting,
                           struct table_measuring *table, struct control *control) {
-    const struct run_options options = {.tie_salt = run->options.tie_salt, .is_lean = streams, .skips_claims = true};
+    const struct run_options options = {
+        .keep = streams ? KEEP_ONLY_METRICS : 0, .checks = CHECKS_NO_CLAIMS, .tie_salt = run->options.tie_salt};
     struct run *calm = run_prepare(run->scenario, &options);
     hit_list_watch(calm);
     struct backlogs *backlogs = backlogs_new(calm);
@@ -158,7 +159,7 @@ static void measure_periods(struct run *run) {
 
 void control_run_on_the_way(struct run *run) {
     const struct evaluation_plan *plan = &evaluation_of(run)->plan;
-    if (run->options.is_lean || scenario_has_programs(run->scenario)) { /* it cannot be saved */
+    if (run_is_streaming(run) || scenario_has_programs(run->scenario)) { /* it cannot be saved */
         return;
     }
     if (plan->measures_periods) {
@@ -181,7 +182,7 @@ void control_run_on_the_way(struct run *run) {
 
 static void carry(struct run *run, struct parcel *parcel) {
     control_carry(&run->analysis->control, run, parcel);
-    table_carry_twin(run->analysis->table, parcel);
+    table_carry_control(run->analysis->table, parcel);
 }
 
 void control_run_become(struct run *run, struct text *out) {
@@ -218,7 +219,8 @@ void control_run_after(struct run *run) {
     }
     analysis->control_obstacle = find_obstacle(run, can_matter(run));
     if (analysis->control_obstacle == CONTROL_NO_OBSTACLE && !fetch(run)) {
-        end_repetition(repeat(run, run->options.is_lean, &analysis->setting, analysis->table, &analysis->control), run);
+        end_repetition(repeat(run, run_is_streaming(run), &analysis->setting, analysis->table, &analysis->control),
+                       run);
         analysis->control_obstacle = analysis_has_control(analysis) ? CONTROL_NO_OBSTACLE : CONTROL_INTERRUPTED;
     }
 }

@@ -26,9 +26,9 @@ struct run *evaluation_begin(const struct scenario *scenario, const struct run_o
     struct evaluation *evaluation = memory_new(1, sizeof *evaluation);
     evaluation->plan = plan != nullptr ? *plan : (struct evaluation_plan){};
     plan = &evaluation->plan;
-    assert(!plan->measures_periods || (!plan->skips_findings && !options->is_lean));
+    assert(!plan->measures_periods || (!plan->skips_findings && (options->keep & KEEP_ONLY_METRICS) == 0));
     struct run_options keeping = *options;
-    keeping.watches_logs |= !plan->skips_findings;
+    keeping.keep |= !plan->skips_findings ? KEEP_LOGS : 0;
     struct run *run = evaluation->run = run_prepare(scenario, &keeping);
     planner_begin(evaluation);
     run->planner = &evaluation->planner;

@@ -125,15 +125,15 @@ static bool is_within_allowance(void *allowance, const struct run_progress *prog
 static struct run_options options_of(const struct run *run, const struct rerun *rerun, struct allowance *allowance) {
     const struct policy *policy = &policies[rerun->change];
     const bool is_setting = rerun->change == RERUN_SETTING;
-    struct run_options options = {.tie_salt = run->options.tie_salt,
+    struct run_options options = {.keep = policy->streams && !rerun->needs_operations ? KEEP_ONLY_METRICS : 0,
+                                  .checks = !rerun->needs_claims ? CHECKS_NO_CLAIMS : 0,
+                                  .tie_salt = run->options.tie_salt,
                                   .linear_steps = run->options.linear_steps,
-                                  .is_lean = policy->streams && !rerun->needs_operations,
-                                  .skips_claims = !rerun->needs_claims,
-                                  .is_compared = is_setting && run->options.is_compared,
-                                  .is_one_of_many =
-                                      rerun->change == RERUN_OTHER_SEED || (is_setting && run->options.is_one_of_many),
+
                                   .catches_assertions = policy->ending == MEASURED ? run->options.catches_assertions
                                                                                    : policy->catches_assertions};
+    options.checks |= rerun->change == RERUN_OTHER_SEED ? CHECKS_DEFER_SOMETIMES : 0;
+    options.checks |= is_setting ? run->options.checks & (CHECKS_DEFER_SOMETIMES | CHECKS_TRADE_OFFS) : 0;
     if (rerun->change ==
         RERUN_UNCHANGED) { /* it takes as long as the run itself, so the user sees it, and can stop it */
         options.progress = run->options.progress;

@@ -34,7 +34,7 @@ static bool elects_first_leader(const struct system_config *system) {
     return system_is_led(system) && first_leader_of(system) == UINT32_MAX;
 }
 
-bool luck_places_leader(const struct scenario *scenario) {
+bool seeds_place_leader(const struct scenario *scenario) {
     for (const struct system_config *it = scenario->systems; it < scenario->systems + scenario->system_count; it++) {
         if (elects_first_leader(it) && has_several_places(it)) {
             return true;
@@ -62,7 +62,8 @@ static bool has_any(const bool *is_open, uint32_t count) {
 /* Runs the first elections, and closes the places of their winners. False: none of them was open. */
 static bool elect_leaders(const struct scenario *scenario, bool *is_open, uint64_t *budget) {
     enum { STEP_EVENTS = 100 };
-    const struct run_options options = {.is_lean = true, .skips_claims = true, .catches_assertions = true};
+    const struct run_options options = {
+        .keep = KEEP_ONLY_METRICS, .checks = CHECKS_NO_CLAIMS, .catches_assertions = true};
     struct run *run = run_prepare(scenario, &options);
     bool is_new = false;
     for (uint32_t i = 0; i < scenario->system_count; i++) {
@@ -84,16 +85,16 @@ static bool elect_leaders(const struct scenario *scenario, bool *is_open, uint64
     return is_new;
 }
 
-struct luck_seeds luck_find_other_leaders(const struct scenario *scenario, uint64_t first_seed, uint32_t count) {
+struct other_seeds seeds_with_other_leaders(const struct scenario *scenario, uint64_t first_seed, uint32_t count) {
     enum { MOST_ELECTIONS = 100, MOST_EVENTS = 1000000 };
-    struct luck_seeds found = {.count = 0};
+    struct other_seeds found = {.count = 0};
     if (scenario->script != NULL || scenario_has_programs(scenario)) {
         return found;
     }
     bool *is_open = list_open_places(scenario);
     struct scenario next = *scenario;
     uint64_t budget = MOST_EVENTS;
-    for (uint32_t i = 0; i < MOST_ELECTIONS && budget > 0 && found.count < LUCK_MOST_SEEDS &&
+    for (uint32_t i = 0; i < MOST_ELECTIONS && budget > 0 && found.count < MOST_OTHER_SEEDS &&
                          has_any(is_open, scenario->node_count) && !interrupt_is_asked();
          i++) {
         next.seed = first_seed + i;
@@ -241,7 +242,7 @@ static void note_values(const struct run *run, struct margin *margins) {
 
 /* ---- Further seeds ---- */
 
-bool luck_may_be_tried(const struct scenario *scenario) {
+bool seed_sensitivity_applies(const struct scenario *scenario) {
     const bool is_fixed = scenario->origin.has_seed || scenario->chance.seed != 0 || scenario->script != NULL;
     if (is_fixed || scenario_has_programs(scenario) || scenario->expectation_count + scenario->denied.count == 0) {
         return false;
@@ -285,11 +286,12 @@ static enum verdict try_seed(const struct attempts *attempts, uint64_t seed) {
     return is_violated ? VERDICT_VIOLATED : VERDICT_HOLDS;
 }
 
-struct luck luck_try(const struct run *run, void (*announce)(void *context, const struct scenario *scenario),
-                     void *context) {
-    struct luck luck = {run->seed, run->seed, false};
-    if (result_verdict(run->result) != VERDICT_HOLDS || !luck_may_be_tried(run->scenario)) {
-        return luck;
+struct seed_sensitivity seed_sensitivity_try(const struct run *run,
+                                             void (*announce)(void *context, const struct scenario *scenario),
+                                             void *context) {
+    struct seed_sensitivity sensitivity = {run->seed, run->seed, false};
+    if (result_verdict(run->result) != VERDICT_HOLDS || !seed_sensitivity_applies(run->scenario)) {
+        return sensitivity;
     }
     const bool needs_all = depends_on_leader(run) && expects_more_than_guarantees(run);
     struct margin *margins = memory_new(run->result->expectation_count, sizeof *margins);
@@ -298,25 +300,27 @@ struct luck luck_try(const struct run *run, void (*announce)(void *context, cons
     }
     note_values(run, margins);
     struct attempts attempts = {run, announce, context, margins};
-    const struct luck_seeds others =
-        needs_all ? luck_find_other_leaders(run->scenario, run->seed, 1) : (struct luck_seeds){.count = 0};
+    const struct other_seeds others =
+        needs_all ? seeds_with_other_leaders(run->scenario, run->seed, 1) : (struct other_seeds){.count = 0};
     uint32_t held = 0; /* of these, which come first */
     for (enum verdict verdict = VERDICT_HOLDS; held < others.count && verdict == VERDICT_HOLDS;) {
         verdict = try_seed(&attempts, others.items[held]);
-        luck = verdict == VERDICT_VIOLATED ? (struct luck){run->seed, others.items[held], true} : luck;
+        sensitivity =
+            verdict == VERDICT_VIOLATED ? (struct seed_sensitivity){run->seed, others.items[held], true} : sensitivity;
         held += verdict == VERDICT_HOLDS;
     }
     for (uint32_t seeds = 1, passed = 0;
-         seeds < LUCK_MOST_SEEDS && !luck.has_failed && (needs_all || has_open_margin(run, margins, seeds)); seeds++) {
+         seeds < MOST_OTHER_SEEDS && !sensitivity.has_failed && (needs_all || has_open_margin(run, margins, seeds));
+         seeds++) {
         const bool is_known = passed < held && others.items[passed] == run->seed + seeds;
         const enum verdict verdict = is_known ? VERDICT_HOLDS : try_seed(&attempts, run->seed + seeds);
         if (verdict == VERDICT_INCONCLUSIVE) {
             break;
         }
         passed += is_known;
-        luck = (struct luck){run->seed, run->seed + seeds, verdict == VERDICT_VIOLATED};
+        sensitivity = (struct seed_sensitivity){run->seed, run->seed + seeds, verdict == VERDICT_VIOLATED};
     }
     crash_about(run->cluster);
     free(margins);
-    return luck;
+    return sensitivity;
 }

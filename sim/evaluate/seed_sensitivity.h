@@ -5,31 +5,32 @@
 
 #include "sim/run/run.h"
 
-enum { LUCK_MOST_SEEDS = 20 };
+enum { MOST_OTHER_SEEDS = 20 };
 
-struct luck {
+struct seed_sensitivity {
     uint64_t first_seed, last_seed; /* that have run to their end; the first is the run's own */
     bool has_failed;                /* with the last seed; all others meet the expectations */
 };
 
 /* Whether an election chooses the first leader of some system among several places. */
-bool luck_places_leader(const struct scenario *scenario);
+bool seeds_place_leader(const struct scenario *scenario);
 
-struct luck_seeds {
-    uint64_t items[LUCK_MOST_SEEDS];
+struct other_seeds {
+    uint64_t items[MOST_OTHER_SEEDS];
     uint32_t count;
 };
 
 /* Later seeds than these `count`, with which a first leader is elected in yet another place. It runs only the first
  * election of each seed. */
-struct luck_seeds luck_find_other_leaders(const struct scenario *scenario, uint64_t first_seed, uint32_t count);
+struct other_seeds seeds_with_other_leaders(const struct scenario *scenario, uint64_t first_seed, uint32_t count);
 
 /* False: it runs once, because it states its seed, has a script or a program, or expects nothing. */
-bool luck_may_be_tried(const struct scenario *scenario);
+bool seed_sensitivity_applies(const struct scenario *scenario);
 
 /* `run` must be evaluated. Nothing is tried unless it holds. `announce` gets the scenario before each further run,
  * and may be NULL. */
-struct luck luck_try(const struct run *run, void (*announce)(void *context, const struct scenario *scenario),
-                     void *context);
+struct seed_sensitivity seed_sensitivity_try(const struct run *run,
+                                             void (*announce)(void *context, const struct scenario *scenario),
+                                             void *context);
 
 #endif

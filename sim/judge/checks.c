@@ -306,7 +306,7 @@ static void judge_assertion_files(struct run *run) {
  * a finding, which the scenario may allow. */
 static void judge_unclaimed_store(struct run *run) {
     const struct check *check = check_find("no-lost-writes");
-    if (run->options.skips_claims || run->scenario->expectation_count > 0 || run->scenario->script != nullptr ||
+    if (run_skips_claims(run) || run->scenario->expectation_count > 0 || run->scenario->script != nullptr ||
         claimed_is_unknown(run->scenario) || vacuous_has_judged_answers(run->result)) {
         return;
     }
@@ -361,7 +361,7 @@ static uint32_t count_failures(const struct run *run) {
  * example must not decide the verdict, as it could by coming before an expected violation. */
 static void take_earliest_example(const struct run *run, struct run_check *row) {
     if (row->result.verdict != VERDICT_VIOLATED || !text_is_same(row->name, "linearizable") || row->about != nullptr ||
-        run->options.skips_claims || run->scenario->workload_count != 1) {
+        run_skips_claims(run) || run->scenario->workload_count != 1) {
         return;
     }
     const struct check_result found = row->result;

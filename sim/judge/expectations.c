@@ -96,7 +96,7 @@ static struct run_expectation judge_sometimes(const struct run *run, struct run_
     const char *at;
     const struct states_reached reached = states_reached(run->states);
     states_read(row.expectation->subject, &pair, &at);
-    row.weight = run->options.is_one_of_many ? WEIGHT_DEFERRED : WEIGHT_COUNTS;
+    row.weight = (run->options.checks & CHECKS_DEFER_SOMETIMES) != 0 ? WEIGHT_DEFERRED : WEIGHT_COUNTS;
     return states_has(&reached, pair) ? row : row_inconclusive(row, (struct reason){.code = REASON_STATE_NOT_REACHED});
 }
 

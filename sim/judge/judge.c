@@ -12,7 +12,7 @@
 /* A trial of a search needs no evidence, and a failed assertion says enough. */
 static void judge_evidence(struct run *run) {
     struct run_result *result = run->result;
-    const bool is_needed = !run->options.skips_claims && cluster_failed_assertion(run->cluster) == nullptr;
+    const bool is_needed = !run_skips_claims(run) && cluster_failed_assertion(run->cluster) == nullptr;
     result->evidence = (struct run_condition){.weight = is_needed ? WEIGHT_COUNTS : WEIGHT_LISTED};
     result->evidence.reason = vacuous_find_reason(run, result_verdict(result));
 }

@@ -72,7 +72,7 @@ bool vacuous_has_judged_answers(const struct run_result *result) {
 static const struct workload_config *find_unjudged_workload(const struct run *run) {
     const struct scenario *scenario = run->scenario;
     struct remains remains;
-    if (run->options.skips_claims || vacuous_has_judged_answers(run->result) ||
+    if (run_skips_claims(run) || vacuous_has_judged_answers(run->result) ||
         (measures_lost(run->measures, &remains) && remains.judged > 0 && !claimed_is_unknown(scenario))) {
         return NULL;
     }
@@ -118,8 +118,8 @@ struct reason vacuous_find_reason(const struct run *run, enum verdict of_rows) {
         return (struct reason){};
     }
     if (scenario->script != nullptr) { /* its steps are the test, with or without requests */
-        return (struct reason){.code = !run->options.skips_claims && judges_no_step(run) ? REASON_STEPS_UNJUDGED
-                                                                                         : REASON_NONE};
+        return (struct reason){.code =
+                                   !run_skips_claims(run) && judges_no_step(run) ? REASON_STEPS_UNJUDGED : REASON_NONE};
     }
     const struct workload_config *silent = find_silent_workload(run);
     if (silent != nullptr) {

@@ -36,6 +36,7 @@ static const struct {
     {"time", METRIC_TIME},
     {"share", METRIC_SHARE},
     {"p50", METRIC_P50},
+    {"p90", METRIC_P90},
     {"p99", METRIC_P99},
     {"p999", METRIC_P999},
     {"mean", METRIC_MEAN},
@@ -74,16 +75,18 @@ struct metric_name metric_name_of(const char *name) {
                                  .owner_length = slash != nullptr ? (int)(slash - name) : 0,
                                  .stem_length = dot != nullptr ? (int)(dot - name) : 0,
                                  .tail = dot != nullptr ? read_tail(dot + 1) : (double)NAN};
-    for (const char *at = name; *at != '\0';) {
+    for (const char *at = name, *before = name; *at != '\0';) {
         const size_t length = strcspn(at, "./");
         const uint64_t word = find_word(at, length);
         parsed.words |= word;
         parsed.is_one_word = at == parsed.own;
         if (at >= parsed.own) {
             parsed.first = parsed.is_one_word ? word : parsed.first;
+            parsed.head_length = (int)((parsed.is_one_word ? at : before) - name);
             parsed.before_last = parsed.last;
             parsed.last = word;
         }
+        before = at;
         at += length + (at[length] != '\0');
     }
     return parsed;
@@ -96,6 +99,20 @@ bool metric_has_word(const char *name, uint64_t words) {
 bool metric_ends_with(const char *name, uint64_t before, uint64_t last) {
     const struct metric_name parsed = metric_name_of(name);
     return (parsed.before_last & before) != 0 && (parsed.last & last) != 0;
+}
+
+bool metric_is_availability_of_kind(const char *name) {
+    const struct metric_name parsed = metric_name_of(name);
+    return parsed.last == METRIC_AVAILABILITY && !parsed.is_one_word;
+}
+
+bool metric_is_latency_of_kind(const char *name) {
+    const struct metric_name parsed = metric_name_of(name);
+    return parsed.before_last == METRIC_LATENCY && name + parsed.head_length > parsed.own;
+}
+
+bool metric_is_longest_election(const char *name, uint64_t by) {
+    return metric_has_word(name, METRIC_ELECTION) && metric_ends_with(name, by, METRIC_MAX);
 }
 
 bool metric_is(const char *name, const char *own) {
@@ -122,6 +139,12 @@ struct metric_sibling metric_with_statistic(const char *name, const char *statis
     assert(length > 0);
     struct metric_sibling sibling;
     snprintf(sibling.name, sizeof sibling.name, "%.*s.%s", length, name, statistic);
+    return sibling;
+}
+
+struct metric_sibling metric_with_quantity(const char *name, const char *quantity) {
+    struct metric_sibling sibling;
+    snprintf(sibling.name, sizeof sibling.name, "%.*s%s", metric_name_of(name).head_length, name, quantity);
     return sibling;
 }
 

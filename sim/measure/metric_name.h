@@ -41,6 +41,7 @@ enum metric_word : uint64_t {
     METRIC_COUNT = UINT64_C(1) << 29,
     METRIC_TOTAL = UINT64_C(1) << 30,
     METRIC_LONGEST = UINT64_C(1) << 31,
+    METRIC_P90 = UINT64_C(1) << 32,
 };
 
 struct metric_name {
@@ -48,6 +49,7 @@ struct metric_name {
     const char *own;  /* its end, without the workload, system or node that owns it: "write.latency.p99" */
     int owner_length; /* of that owner, at the start of `whole`; 0: it has none */
     int stem_length;  /* of `whole` without its last word and that word's dot; 0: it has no dot */
+    int head_length;  /* of `whole` before its last two words: "store/write." */
     uint64_t words;   /* all that `whole` has */
     uint64_t first;   /* the first word of `own`; 0: it is none of the above */
     uint64_t last;    /* likewise */
@@ -60,8 +62,11 @@ struct metric_name {
 
 bool metric_has_word(const char *name, uint64_t words); /* any of these */
 bool metric_ends_with(const char *name, uint64_t before,
-                      uint64_t last);              /* with any of `before`, and then any of `last` */
-bool metric_is(const char *name, const char *own); /* for any owner */
+                      uint64_t last);                           /* with any of `before`, and then any of `last` */
+bool metric_is_availability_of_kind(const char *name);          /* of requests: "read.availability" */
+bool metric_is_latency_of_kind(const char *name);               /* "read.latency.p99" */
+bool metric_is_longest_election(const char *name, uint64_t by); /* by METRIC_TIME or METRIC_LEADERLESS */
+bool metric_is(const char *name, const char *own);              /* for any owner */
 bool metric_has_owner(const char *name);
 bool metric_is_owned_by(const char *name, const char *owner);
 
@@ -71,6 +76,8 @@ struct metric_sibling {
 };
 struct metric_sibling metric_sibling(const char *name, const char *own);
 struct metric_sibling metric_with_statistic(const char *name, const char *statistic); /* in place of its last word */
+/* In place of its last two words: "read.availability" for "read.latency.p99". */
+struct metric_sibling metric_with_quantity(const char *name, const char *quantity);
 struct metric_sibling metric_of_owner(const char *owner, const char *own);
 
 #endif

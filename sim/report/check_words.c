@@ -1,7 +1,7 @@
 #include "sim/report/check_words.h"
 
 #include "sim/check/checks.h"
-#include "sim/run/additions.h"
+#include "sim/report/additions.h"
 
 #include <assert.h>
 #include <string.h>
@@ -19,7 +19,7 @@ bool check_word_takes_s(const char *end) {
 static struct phrase added_words(struct check_wording wording) {
     assert(wording.about != NULL);
     struct phrase words = {""};
-    FOR_ADDITIONS(it, result_additions, word_check) {
+    FOR_ADDITIONS(it, wording_additions, word_check) {
         words = (*it)->word_check(&wording);
     }
     return words;

@@ -153,7 +153,10 @@ static void add_words(const struct expectation *expectation, const struct run_ex
         add_bound(expectation, "exactly", expectation->equal, out);
     }
     if (tells_fault && (expectation->has_low || expectation->has_high || expectation->has_equal)) {
-        text_add(out, phrase_ends_with(out->bytes, " 1") ? " message, write or node" : " messages, writes or nodes");
+        const double last = expectation->has_equal  ? expectation->equal
+                            : expectation->has_high ? expectation->high
+                                                    : expectation->low;
+        text_add(out, last == 1 ? " message, write or node" : " messages, writes or nodes");
     }
 }
 

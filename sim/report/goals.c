@@ -102,8 +102,8 @@ struct phrase goal_words(const struct scenario *scenario, const struct expectati
         return phrase_of("the fault “%s” has %s effect", goal->subject,
                          goal->has_low || goal->equal > 0 ? "an" : "little");
     case EXPECT_PACELC:
-        return strchr(goal->subject, '/') != NULL ? label_words(goal->subject)
-                                                  : phrase_of("it behaves as %s", goal->subject);
+        return pacelc_label_parts(goal->subject).has_both ? label_words(goal->subject)
+                                                          : phrase_of("it behaves as %s", goal->subject);
     case EXPECT_LINES:
         return phrase_of("the steps have the expected words");
     case EXPECT_SOMETIMES:

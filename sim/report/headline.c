@@ -46,23 +46,25 @@ static struct interval time_of_finding(const struct run *run, const struct run_c
 }
 
 /* ", while Tokyo is cut off", " at 200 requests a second" */
-static struct phrase occasion_of_finding(const struct sentence_source *source, const struct run_finding *finding) {
+static struct phrase suspected_cause_of_finding(const struct sentence_source *source,
+                                                const struct run_finding *finding) {
     const struct run *run = source->run;
     if (finding->fact.period == NORMAL_PERIOD) {
         const bool is_of_load =
             finding->fact.kind == FINDING_FAILS_WITHOUT_FAULT || finding->fact.kind == FINDING_BACKLOG_GROWS;
-        return is_of_load ? occasion_words(run, occasion_of_load(source->course), false) : (struct phrase){""};
+        return is_of_load ? suspected_cause_words(run, suspected_cause_of_load(source->series), false)
+                          : (struct phrase){""};
     }
     const struct fault_periods periods = periods_find(run->scenario);
     const struct period_words words = periods_describe(run->scenario, &periods, finding->fact.period - 1);
-    return finding->lacks_occasion ? phrase_of(", %s", words.during.text) : (struct phrase){""};
+    return finding->lacks_suspected_cause ? phrase_of(", %s", words.during.text) : (struct phrase){""};
 }
 
 static struct sentence tell_finding(const struct sentence_source *source, const struct run_cells *cells,
                                     const struct run_finding *finding) {
     const enum finding_kind kind = finding->fact.kind;
     struct sentence it = {.lead = finding_words(finding),
-                          .rest = occasion_of_finding(source, finding),
+                          .rest = suspected_cause_of_finding(source, finding),
                           .tone = finding->fact.level == FINDING_NOTE ? TONE_PLAIN : TONE_BAD,
                           .is_of_fault = true,
                           .is_about_failures =
@@ -97,7 +99,7 @@ static struct sentence tell_few_failures(const struct sentence_source *source, c
 }
 
 /* Short or rare waits cause no finding, but these requests were not served. False: there are none. */
-static bool tell_waits(const struct run_cells *cells, const struct course *course, struct sentence *it) {
+static bool tell_waits(const struct run_cells *cells, const struct time_series *series, struct sentence *it) {
     double count = 0;
     for (uint32_t i = 0; i < cells->period_count; i++) {
         const struct cell total = cells_total(&cells->periods[i]);
@@ -105,7 +107,7 @@ static bool tell_waits(const struct run_cells *cells, const struct course *cours
     }
     const char *when = "until a partition heals";
     if (count == 0) {
-        count = (double)course->waited;
+        count = (double)series->waited;
         when = "during a fault";
     }
     *it = (struct sentence){
@@ -152,12 +154,12 @@ static void add_other_faults(const struct run *run, const struct findings *findi
 
 /* ---- The whole ---- */
 
-static struct sentence tell(const struct sentence_source *source, const struct run_account *account) {
-    const struct run_finding *first = find_first(&account->findings);
+static struct sentence tell(const struct sentence_source *source, const struct run_report *report) {
+    const struct run_finding *first = find_first(&report->findings);
     struct sentence it;
     if (sentence_of_broken_goal(source, &it)) {
         if (it.is_about_failures) {
-            add_no_recovery(&account->findings, NULL, &it);
+            add_no_recovery(&report->findings, NULL, &it);
         }
         return it;
     }
@@ -165,22 +167,22 @@ static struct sentence tell(const struct sentence_source *source, const struct r
         return it;
     }
     if (first != NULL) {
-        it = tell_finding(source, &account->cells, first);
-        add_no_recovery(&account->findings, first, &it);
-        add_other_faults(source->run, &account->findings, first, &it);
-    } else if (account->cells.overall.share > 0) {
-        it = tell_few_failures(source, &account->cells);
-    } else if (!tell_waits(&account->cells, source->course, &it)) {
+        it = tell_finding(source, &report->cells, first);
+        add_no_recovery(&report->findings, first, &it);
+        add_other_faults(source->run, &report->findings, first, &it);
+    } else if (report->cells.overall.share > 0) {
+        it = tell_few_failures(source, &report->cells);
+    } else if (!tell_waits(&report->cells, source->series, &it)) {
         return sentence_of_success(source);
     }
     sentence_put_goals_first(source->run, &it);
     return it;
 }
 
-struct sentence headline_of(const struct run *run, const struct run_account *account, const struct course *course,
+struct sentence headline_of(const struct run *run, const struct run_report *report, const struct time_series *series,
                             const struct sentence_notes *notes) {
-    const struct sentence_source source = {run, course, notes, find_longest_stop(&account->cells)};
-    struct sentence it = tell(&source, account);
+    const struct sentence_source source = {run, series, notes, find_longest_stop(&report->cells)};
+    struct sentence it = tell(&source, report);
     it.lead = phrase_capital(it.lead.text, run->scenario);
     return it;
 }

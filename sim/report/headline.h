@@ -8,7 +8,7 @@
 #include "sim/report/sentence.h"
 
 /* `run` and `notes` are as in struct sentence_source. */
-struct sentence headline_of(const struct run *run, const struct run_account *account, const struct course *course,
+struct sentence headline_of(const struct run *run, const struct run_report *report, const struct time_series *series,
                             const struct sentence_notes *notes);
 bool headline_is_finding(const struct sentence *headline, const struct findings *findings); /* it begins with one */
 

@@ -41,13 +41,13 @@ void resource_words(const struct resource *resource, struct text *out) {
     text_add(out, " %s %s", joint, place_words(resource, true).text);
 }
 
-void summary_add_fullness(const struct run *run, const struct fullness *fullness, struct json_writer *json) {
-    if (fullness->count == 0 || run->scenario->design == NULL) {
+void summary_add_utilisation(const struct run *run, const struct utilisation *utilisation, struct json_writer *json) {
+    if (utilisation->count == 0 || run->scenario->design == NULL) {
         return;
     }
     json_begin_array_lines(json, "resources");
-    for (uint32_t i = 0; i < fullness->count; i++) {
-        const struct resource *resource = &fullness->resources[i];
+    for (uint32_t i = 0; i < utilisation->count; i++) {
+        const struct resource *resource = &utilisation->resources[i];
         struct text name = {0};
         resource_words(resource, &name);
         json_begin_object(json, NULL);

@@ -10,8 +10,8 @@ char *load_dial_print(bool counts_clients, double load, char *text, size_t size)
 
 void resource_words(const struct resource *resource, struct text *out); /* "cores of db/1", "partition 3 of kafka" */
 
-void summary_add_fullness(const struct run *run, const struct fullness *fullness,
-                          struct json_writer *json); /* "resources" */
+void summary_add_utilisation(const struct run *run, const struct utilisation *utilisation,
+                             struct json_writer *json); /* "resources" */
 
 struct phrase resource_name(const struct resource *resource); /* "cores", "pool for db" */
 struct phrase

@@ -1,4 +1,5 @@
 sources = [
+  'additions.c',
   'answer.c',
   'assumed.c',
   'causes/period_cause.c',
@@ -56,5 +57,5 @@ sources = [
 ]
 sources += ext_report
 report_lib = static_library('report', is_tuned ? run_command(join, sources, check: true).stdout().split('\n') : sources,
-  c_args: small_args, include_directories: root_includes, dependencies: cjson)
+  addition_lists['wording'], c_args: small_args, include_directories: root_includes, dependencies: cjson)
 reports = declare_dependency(link_with: report_lib, dependencies: diagnoses)

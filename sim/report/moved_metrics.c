@@ -1,6 +1,7 @@
 #include "sim/report/moved_metrics.h"
 
 #include "sim/measure/metric.h"
+#include "sim/measure/metric_name.h"
 #include "sim/report/goals.h"
 
 #include <math.h>
@@ -63,9 +64,9 @@ static void add(const struct run *run, struct moved_metrics *moved, const struct
 
 /* "store/queue.wait.mean" says nothing new beside an equal "queue.wait.mean". */
 static bool is_repeated(const struct measures *measures, const struct moved_metric *metric) {
-    const char *slash = strchr(metric->name, '/');
+    const struct metric_name name = metric_name_of(metric->name);
     double value;
-    return slash != NULL && measures_value(measures, slash + 1, measures_find_window(measures, "all"), &value) &&
+    return name.owner_length > 0 && measures_value(measures, name.own, measures_find_window(measures, "all"), &value) &&
            metric->has[0] && value == metric->values[0];
 }
 

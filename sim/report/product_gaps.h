@@ -6,7 +6,7 @@
 #include "sim/run/words/phrase.h"
 
 /* "Not modelled for etcd: ...", without a full stop. Gaps that do not fit into `part` 0 are in the next, and so on.
- * "": the system is like no product, or the run has met no further gap. The run may be lean. */
+ * "": the system is like no product, or the run has met no further gap. The run may be streaming. */
 struct phrase product_gaps_words(const struct run *run, uint32_t system, uint32_t part);
 
 #endif

@@ -234,7 +234,7 @@ static struct phrase unjudged_steps_advice(const struct run_result *result) {
 }
 
 struct phrase missing_evidence_advice(const struct run *run) {
-    const struct reason *reason = run->options.skips_claims ? nullptr : result_missing_evidence(run->result);
+    const struct reason *reason = run_skips_claims(run) ? nullptr : result_missing_evidence(run->result);
     switch (reason != nullptr ? reason->code : REASON_NONE) {
     case REASON_STEPS_UNJUDGED:
         return unjudged_steps_advice(run->result);
@@ -262,15 +262,15 @@ struct phrase missing_evidence_advice(const struct run *run) {
     }
 }
 
-struct phrase luck_words(const struct luck *luck) {
-    assert(!luck->has_failed || luck->last_seed != luck->first_seed);
-    if (luck->last_seed == luck->first_seed) {
+struct phrase seed_sensitivity_words(const struct seed_sensitivity *sensitivity) {
+    assert(!sensitivity->has_failed || sensitivity->last_seed != sensitivity->first_seed);
+    if (sensitivity->last_seed == sensitivity->first_seed) {
         return (struct phrase){""};
     }
-    if (!luck->has_failed) {
-        return phrase_of("repeated with seeds %" PRIu64 " to %" PRIu64 ": no expectation fails", luck->first_seed,
-                         luck->last_seed);
+    if (!sensitivity->has_failed) {
+        return phrase_of("repeated with seeds %" PRIu64 " to %" PRIu64 ": no expectation fails",
+                         sensitivity->first_seed, sensitivity->last_seed);
     }
-    return phrase_of("seed %" PRIu64 " holds, but only by luck: seed %" PRIu64 " fails", luck->first_seed,
-                     luck->last_seed);
+    return phrase_of("seed %" PRIu64 " holds, but only by luck: seed %" PRIu64 " fails", sensitivity->first_seed,
+                     sensitivity->last_seed);
 }

@@ -25,6 +25,6 @@ struct phrase missing_evidence_advice(const struct run *run);
 extern const char missing_load_advice[]; /* if vacuous_has_measured_load is false */
 
 /* "seed 1 holds, but only by luck: seed 2 fails"; "": only one seed has run. */
-struct phrase luck_words(const struct luck *luck);
+struct phrase seed_sensitivity_words(const struct seed_sensitivity *sensitivity);
 
 #endif

@@ -7,10 +7,10 @@
 
 #include <stdlib.h>
 
-void run_report_take(const struct run *run, const struct limiting_settings *limits, struct run_account *account) {
-    account->cells = run->analysis->cells;
-    account->cost = run->analysis->cost;
-    findings_tell(run, limits, &account->findings);
+void run_report_take(const struct run *run, const struct limiting_settings *limits, struct run_report *report) {
+    report->cells = run->analysis->cells;
+    report->cost = run->analysis->cost;
+    findings_tell(run, limits, &report->findings);
 }
 
 static const struct run_finding *find_failure(const struct findings *findings) {
@@ -22,11 +22,11 @@ static const struct run_finding *find_failure(const struct findings *findings) {
     return nullptr;
 }
 
-const struct run_finding *account_failure(const struct run_account *account) {
-    return find_failure(&account->findings);
+const struct run_finding *run_report_first_failure(const struct run_report *report) {
+    return find_failure(&report->findings);
 }
 
-struct run_finding run_report_failure(const struct run *run) {
+struct run_finding run_report_failure_of(const struct run *run) {
     struct run_finding failure = {.fact.kind = FINDING_KINDS};
     if (result_verdict(run->result) == VERDICT_VIOLATED) {
         struct findings *findings = memory_new(1, sizeof *findings);

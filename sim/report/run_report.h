@@ -9,7 +9,7 @@
 
 /* It has no pointers, so it outlasts the run, and can travel between processes. The findings come last, so that a copy
  * can end with them. */
-struct run_account {
+struct run_report {
     struct run_cells cells;
     double cost; /* of a million operations without faults; 0: there are no prices */
     struct findings findings;
@@ -17,11 +17,11 @@ struct run_account {
 
 /* The run must have its findings. `limits` are those of diagnose_limits, or nullptr. */
 struct limiting_settings;
-void run_report_take(const struct run *run, const struct limiting_settings *limits, struct run_account *account);
+void run_report_take(const struct run *run, const struct limiting_settings *limits, struct run_report *report);
 
 /* The first finding that fails the run, other than a violated check or a missed expectation; nullptr: there is none. */
-const struct run_finding *account_failure(const struct run_account *account);
+const struct run_finding *run_report_first_failure(const struct run_report *report);
 /* The same for a caller that wants nothing else. Its kind is FINDING_KINDS if there is none. */
-struct run_finding run_report_failure(const struct run *run);
+struct run_finding run_report_failure_of(const struct run *run);
 
 #endif

@@ -1,6 +1,8 @@
 #include "sim/report/sentence.h"
 
 #include "sim/diagnose/blame.h"
+#include "sim/measure/metric_name.h"
+#include "sim/report/additions.h"
 #include "sim/report/causes/period_cause.h"
 #include "sim/report/causes/suspected_cause_words.h"
 #include "sim/report/causes/trouble.h"
@@ -9,7 +11,6 @@
 #include "sim/report/goals.h"
 #include "sim/report/metric_words.h"
 #include "sim/report/reasons.h"
-#include "sim/run/additions.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -36,9 +37,9 @@ static sim_time first_fault(const struct run *run) {
     return cluster_occurrence_count(run->cluster) > 0 ? cluster_occurrence(run->cluster, 0)->start : SIM_NEVER;
 }
 
-static void set_occasion(struct teller *teller, struct occasion occasion) {
-    teller->sentence.occasion = occasion;
-    teller->sentence.rest = occasion_words(teller->run, occasion, teller->sentence.is_overall);
+static void set_suspected_cause(struct teller *teller, struct suspected_cause suspected_cause) {
+    teller->sentence.suspected_cause = suspected_cause;
+    teller->sentence.rest = suspected_cause_words(teller->run, suspected_cause, teller->sentence.is_overall);
 }
 
 /* ---- The cause ---- */
@@ -82,14 +83,15 @@ struct phrase sentence_find_cause(const struct sentence_source *source, struct i
 
 static void explain(struct teller *teller, const struct expectation *goal, struct interval period, bool is_about_time) {
     struct sentence *it = &teller->sentence;
-    struct occasion occasion = occasion_of(teller->run, teller->source->course, period);
-    if (occasion.kind == OCCASION_FAULT) {
-        occasion = blame_goal(teller->run, occasion.fault, goal, period);
-        occasion = occasion.fault != NULL ? occasion : occasion_of_load(teller->source->course);
+    struct suspected_cause suspected_cause = suspected_cause_of(teller->run, teller->source->series, period);
+    if (suspected_cause.kind == SUSPECTED_FAULT) {
+        suspected_cause = blame_goal(teller->run, suspected_cause.fault, goal, period);
+        suspected_cause =
+            suspected_cause.fault != NULL ? suspected_cause : suspected_cause_of_load(teller->source->series);
     }
-    set_occasion(teller, occasion);
+    set_suspected_cause(teller, suspected_cause);
     it->period = period;
-    if (it->occasion.kind == OCCASION_LOAD && period.from < first_fault(teller->run)) {
+    if (it->suspected_cause.kind == SUSPECTED_LOAD && period.from < first_fault(teller->run)) {
         period.until =
             period.until < first_fault(teller->run) ? period.until : first_fault(teller->run); /* the load alone */
     }
@@ -122,20 +124,20 @@ static bool tell_check(struct teller *teller, const struct run_check *check) {
     if (check->about == NULL) {
         const sim_time at = cause.at = trouble_time(run, check);
 
-        cause.fault = occasion_fault_before(run, at >= 0 ? at : run->ended);
+        cause.fault = suspected_cause_fault_before(run, at >= 0 ? at : run->ended);
         if (is_loss && (cause.fault == NULL || cause.fault->end < at)) { /* its time is that of the write */
             cause.fault = fault_after(run, at, HARM_DOWN | HARM_PAUSE | HARM_PARTITION | HARM_DISK);
         }
     }
     bool needs_no_fault = cluster_occurrence_count(run->cluster) == 0;
-    struct occasion occasion = occasion_of_fault(NULL);
+    struct suspected_cause suspected_cause = suspected_cause_of_fault(NULL);
     if (!needs_no_fault) {
-        occasion = blame_check(teller->run, check, cause.fault, &needs_no_fault);
+        suspected_cause = blame_check(teller->run, check, cause.fault, &needs_no_fault);
     }
-    cause.fault = occasion.fault;
+    cause.fault = suspected_cause.fault;
     *it = (struct sentence){.lead = check_missed_words(run, check, goal_text_of_check(run, check)),
-                            .rest = occasion_words(run, occasion, false),
-                            .occasion = occasion,
+                            .rest = suspected_cause_words(run, suspected_cause, false),
+                            .suspected_cause = suspected_cause,
                             .cause = cause.words,
                             .tone = TONE_BAD,
                             .check = check,
@@ -158,13 +160,9 @@ static bool tell_check(struct teller *teller, const struct run_check *check) {
 
 /* Whether a longer window dilutes the metric. It does not dilute a count of losses, or a maximum. */
 static bool is_average(const char *metric) {
-    static const char *const statistics[] = {".mean", ".p50", ".p90", ".p99", ".p999"};
-    for (size_t i = 0; i < sizeof statistics / sizeof statistics[0]; i++) {
-        if (phrase_ends_with(metric, statistics[i])) {
-            return true;
-        }
-    }
-    return metric_unit(metric) == UNIT_SHARE || metric_unit(metric) == UNIT_RATE;
+    const uint64_t diluted = METRIC_MEAN | METRIC_P50 | METRIC_P90 | METRIC_P99 | METRIC_P999;
+    return (metric_name_of(metric).last & diluted) != 0 || metric_unit(metric) == UNIT_SHARE ||
+           metric_unit(metric) == UNIT_RATE;
 }
 
 static bool is_window_of(const struct run *run, const struct expectation *goal, const struct fault_occurrence *fault) {
@@ -181,7 +179,7 @@ static void tell_metric(struct teller *teller, const struct run_expectation *jud
     struct sentence *it = &teller->sentence;
     struct interval period;
     sim_time first_until;
-    const bool is_time = strncmp(metric_of_requests(goal->subject), "latency", strlen("latency")) == 0;
+    const bool is_time = metric_name_of(metric_of_requests(goal->subject)).first == METRIC_LATENCY;
     it->is_about_failures = strcmp(metric_of_requests(goal->subject), "availability") == 0;
     if (expectation_is_rto(goal) || expectation_is_rpo(goal)) {
         it->lead = phrase_of("after the loss, %s", reason_words(&judged->reason).text);
@@ -200,7 +198,8 @@ static void tell_metric(struct teller *teller, const struct run_expectation *jud
     }
     const struct phrase window = goal_window_words(run->scenario, goal);
     it->is_overall = window.text[0] == '\0' && is_average(goal->subject);
-    const bool is_of_outage = strstr(goal->subject, "outage") != NULL || strcmp(goal->subject, "availability") == 0;
+    const bool is_of_outage =
+        metric_has_word(goal->subject, METRIC_OUTAGE) || strcmp(goal->subject, "availability") == 0;
     if (is_of_outage) {
         period = teller->source->longest_stop;
     } else if (!goal_is_missed(judged) || !trouble_period(run, goal, &period, &first_until)) {
@@ -209,19 +208,19 @@ static void tell_metric(struct teller *teller, const struct run_expectation *jud
     if (period.until > period.from) {
         explain(teller, goal, period, is_time);
     }
-    it->is_of_fault = is_window_of(run, goal, it->occasion.fault);
+    it->is_of_fault = is_window_of(run, goal, it->suspected_cause.fault);
     if (window.text[0] != '\0' && !it->is_of_fault) {
-        it->occasion = occasion_of_fault(NULL);
+        it->suspected_cause = suspected_cause_of_fault(NULL);
         it->rest = window;
-    } else if (it->occasion.kind == OCCASION_NONE && cluster_occurrence_count(run->cluster) == 1) {
+    } else if (it->suspected_cause.kind == SUSPECTED_NONE && cluster_occurrence_count(run->cluster) == 1) {
         const struct fault_occurrence *only = cluster_occurrence(run->cluster, 0);
-        it->occasion = occasion_of_fault(only);
+        it->suspected_cause = suspected_cause_of_fault(only);
         it->rest = phrase_of(" in a run in which %s", fault_event_words(run, only).text);
         if (!it->is_overall) {
-            set_occasion(teller, blame_goal(teller->run, only, goal, (struct interval){0, run->ended}));
+            set_suspected_cause(teller, blame_goal(teller->run, only, goal, (struct interval){0, run->ended}));
         }
-    } else if (it->occasion.kind == OCCASION_NONE) {
-        set_occasion(teller, occasion_of_load(teller->source->course));
+    } else if (it->suspected_cause.kind == SUSPECTED_NONE) {
+        set_suspected_cause(teller, suspected_cause_of_load(teller->source->series));
     }
     if (it->cause.text[0] == '\0' && goal->goal == NULL) {
         it->cause = metric_meaning_words(run->scenario, goal->subject);
@@ -260,29 +259,29 @@ static bool tell_effect(struct teller *teller) {
 
 /* ---- Nothing is wrong ---- */
 
-static struct phrase service_words(const struct course *course) {
-    const double all = (double)(course->ok + course->failed);
-    const struct phrase speed = phrase_of("99%% take at most %s", phrase_seconds(course->p99_s).text);
-    if (course->ok == 0) {
+static struct phrase service_words(const struct time_series *series) {
+    const double all = (double)(series->ok + series->failed);
+    const struct phrase speed = phrase_of("99%% take at most %s", phrase_seconds(series->p99_s).text);
+    if (series->ok == 0) {
         return phrase_of("%s", "");
     }
-    if (course->rejected > 0) {
+    if (series->rejected > 0) {
         return phrase_of(
             "Of %s requests, %s and %s; %s.", phrase_count(all).text,
-            phrase_fill("{} {succeeds|succeed}", phrase_count((double)(course->ok - course->rejected)).text,
-                        course->ok - course->rejected == 1, "")
+            phrase_fill("{} {succeeds|succeed}", phrase_count((double)(series->ok - series->rejected)).text,
+                        series->ok - series->rejected == 1, "")
                 .text,
-            phrase_fill("{} {is|are} rejected", phrase_count((double)course->rejected).text, course->rejected == 1, "")
+            phrase_fill("{} {is|are} rejected", phrase_count((double)series->rejected).text, series->rejected == 1, "")
                 .text,
             speed.text);
     }
-    if (course->failed == 0) {
+    if (series->failed == 0) {
         return phrase_of("All %s requests succeed, and %s.", phrase_count(all).text, speed.text);
     }
-    return course->failed == course->failed_at_start
+    return series->failed == series->failed_at_start
                ? phrase_of("Requests fail only until the first leader is elected, after %s. Of the others, %s.",
-                           phrase_time(course->started).text, speed.text)
-               : phrase_of("%s of the requests succeed. Of those, %s.", phrase_share((double)course->ok / all).text,
+                           phrase_time(series->started).text, speed.text)
+               : phrase_of("%s of the requests succeed. Of those, %s.", phrase_share((double)series->ok / all).text,
                            speed.text);
 }
 
@@ -326,39 +325,39 @@ void sentence_put_goals_first(const struct run *run, struct sentence *it) {
     }
 }
 
-static void tell_success(const struct run *run, const struct course *course, struct sentence *it) {
+static void tell_success(const struct run *run, const struct time_series *series, struct sentence *it) {
     const uint32_t faults = cluster_occurrence_count(run->cluster);
     uint32_t open;
     it->lead = goals_met_words(run, &open);
-    it->tone = open == 0 && result_verdict(run->result) == VERDICT_HOLDS && (it->lead.text[0] != '\0' || course->ok > 0)
+    it->tone = open == 0 && result_verdict(run->result) == VERDICT_HOLDS && (it->lead.text[0] != '\0' || series->ok > 0)
                    ? TONE_GOOD
                    : TONE_PLAIN;
-    it->cause = service_words(course);
+    it->cause = service_words(series);
     if (faults == 0) {
-        it->occasion = occasion_of_load(course);
-        it->rest = occasion_words(run, it->occasion, false);
+        it->suspected_cause = suspected_cause_of_load(series);
+        it->rest = suspected_cause_words(run, it->suspected_cause, false);
     } else if (faults == 1) {
         it->rest = phrase_of(", even when %s", fault_event_words(run, cluster_occurrence(run->cluster, 0)).text);
     } else {
         it->rest = phrase_of(", even with %s faults", phrase_count(faults).text);
     }
-    if (course->ok > 0 && course->rejected == course->ok) {
-        it->lead = phrase_of(course->failed == 0 ? "every request is rejected" : "no request succeeds");
+    if (series->ok > 0 && series->rejected == series->ok) {
+        it->lead = phrase_of(series->failed == 0 ? "every request is rejected" : "no request succeeds");
         it->rest = phrase_fill(open > 0 ? ", so this run does not tell about {} {goal|goals}" : "",
                                phrase_count(open).text, open == 1, "");
-        it->occasion = occasion_of_fault(NULL);
+        it->suspected_cause = suspected_cause_of_fault(NULL);
         it->cause = cause_added(run, (struct cause_question){.kind = CAUSE_OF_REJECTIONS}).words;
         it->tone = TONE_PLAIN;
     } else if (open > 0) {
         it->lead = phrase_of("no goal is missed");
         it->rest =
             phrase_fill(", but this run does not tell about {} {goal|goals}", phrase_count(open).text, open == 1, "");
-    } else if (it->lead.text[0] == '\0' && course->rejected > 0) {
-        it->lead = phrase_of("%severy request gets an answer", course->failed == 0 ? "" : "once it has started, ");
-    } else if (it->lead.text[0] == '\0' && course->ok > 0) {
+    } else if (it->lead.text[0] == '\0' && series->rejected > 0) {
+        it->lead = phrase_of("%severy request gets an answer", series->failed == 0 ? "" : "once it has started, ");
+    } else if (it->lead.text[0] == '\0' && series->ok > 0) {
         it->lead =
-            phrase_of(course->failed == 0 ? "every request succeeds" : "once it has started, every request succeeds");
-        it->cause = course->failed == 0 ? phrase_of("99%% of them take at most %s.", phrase_seconds(course->p99_s).text)
+            phrase_of(series->failed == 0 ? "every request succeeds" : "once it has started, every request succeeds");
+        it->cause = series->failed == 0 ? phrase_of("99%% of them take at most %s.", phrase_seconds(series->p99_s).text)
                                         : it->cause;
     } else if (it->lead.text[0] == '\0') {
         it->lead = phrase_of(run->scenario->workload_count > 0 ? "no request ends in this run" : "nothing breaks");
@@ -396,8 +395,8 @@ bool sentence_of_effect(const struct sentence_source *source, struct sentence *s
 
 struct sentence sentence_of_success(const struct sentence_source *source) {
     struct sentence sentence = {.tone = TONE_PLAIN};
-    tell_success(source->run, source->course, &sentence);
-    FOR_ADDITIONS(addition, result_additions, add_to_sentence) {
+    tell_success(source->run, source->series, &sentence);
+    FOR_ADDITIONS(addition, wording_additions, add_to_sentence) {
         (*addition)->add_to_sentence(source->run, &sentence);
     }
     return sentence;

@@ -5,6 +5,7 @@
 #include "sim/diagnose/suspected_cause.h"
 #include "sim/format/json_write.h"
 #include "sim/judge/result.h"
+#include "sim/run/words/phrase.h"
 
 enum tone { TONE_PLAIN, TONE_GOOD, TONE_BAD };
 
@@ -12,12 +13,12 @@ struct sentence {
     struct phrase lead, rest; /* "212 clicks are counted twice", " when counter/1 crashes" */
     struct phrase cause;      /* whole sentences; may be "" */
     enum tone tone;
-    struct occasion occasion;      /* that `rest` names */
-    bool is_overall;               /* `lead` has a share or a quantile of the whole run */
-    bool is_of_fault;              /* `lead` has a figure of the occasion's fault alone */
-    const struct run_check *check; /* the violated check that it is about; NULL: none */
-    struct interval period;        /* when its trouble was worst; empty: there is none, or it is unknown */
-    bool is_about_failures;        /* of requests, and not about their time */
+    struct suspected_cause suspected_cause; /* that `rest` names */
+    bool is_overall;                        /* `lead` has a share or a quantile of the whole run */
+    bool is_of_fault;                       /* `lead` has a figure of the occasion's fault alone */
+    const struct run_check *check;          /* the violated check that it is about; NULL: none */
+    struct interval period;                 /* when its trouble was worst; empty: there is none, or it is unknown */
+    bool is_about_failures;                 /* of requests, and not about their time */
 };
 
 /* A caller that watched the run while it went on knows more about causes. */
@@ -28,17 +29,18 @@ struct sentence_notes {
 };
 
 struct sentence_source {
-    const struct run *run; /* it is concluded, is not lean, and has kept its probes */
-    const struct course *course;
+    const struct run *run; /* it is concluded, is not streaming, and has kept its probes */
+    const struct time_series *series;
     const struct sentence_notes *notes; /* may be NULL; they only change the cause */
     struct interval longest_stop;       /* from the table of service; empty: there is none */
 };
 
-/* False: no goal broke. Before it blames a fault, it runs the scenario without that fault (retrial.h). */
+/* False: no goal broke. Before it blames a fault, it runs the scenario without that fault (rerun.h). */
 bool sentence_of_broken_goal(const struct sentence_source *source, struct sentence *sentence);
 /* The same about a value that the scenario is meant to show. */
 bool sentence_of_effect(const struct sentence_source *source, struct sentence *sentence);
-/* Like the first, but also for a lean run: a missed bound gets no occasion and no cause. It begins with a capital. */
+/* Like the first, but also for a streaming run: a missed bound gets no occasion and no cause. It begins with a capital.
+ */
 bool sentence_of_goals(const struct run *run, struct sentence *sentence);
 
 /* Whole sentences about the trouble in this period; "": its cause is unknown. */

@@ -1,5 +1,4 @@
 run_sources = [
-  'additions.c',
   'branch.c',
   'checks/assumptions.c',
   'checks/chosen.c',
@@ -32,7 +31,6 @@ run_sources = [
   'words/phrase.c',
   'words/short_times.c',
 ]
-run_sources += ext_run
 # Sources that need signals. In web pages and in the npm package, sim/host replaces what is missing.
 run_signal_sources = ['crash_report.c', 'slow_run.c']
 if is_web
@@ -44,5 +42,5 @@ endif
 # It hands on each probe, so it is on a request's path.
 run_loop_lib = static_library('run_loop', 'run.c', c_args: path_args, include_directories: root_includes, dependencies: cjson)
 run_lib = static_library('run', is_tuned ? run_command(join, run_sources, check: true).stdout().split('\n') : run_sources,
-  addition_lists['result'], link_whole: run_loop_lib, c_args: small_args, include_directories: root_includes, dependencies: cjson)
+  addition_lists['evidence'], link_whole: run_loop_lib, c_args: small_args, include_directories: root_includes, dependencies: cjson)
 runs = declare_dependency(link_with: run_lib, dependencies: [scenarios, statistics])

@@ -27,27 +27,38 @@ struct run_watcher {
 
 struct run;
 
+/* What a run keeps besides its metrics, as bits. Without any, it keeps its operations. */
+enum run_keep : unsigned {
+    /* A streaming run. The caller needs no single operations, and reads metrics only in the windows of the run and of
+     * its expectations. So the run forgets what it has measured, unless its checks need it. It cannot be saved or
+     * changed. */
+    KEEP_ONLY_METRICS = 1,
+    KEEP_LOGS = 2,    /* it fills in `logs`, and records the events of its protocols */
+    KEEP_STEPS = 4,   /* all that stories need: the same, some probes, and the steps of services */
+    KEEP_SAMPLES = 8, /* with KEEP_STEPS: every probe, even the samples of a model's metrics */
+};
+
+/* How its checks differ from those of a user's single run, as bits. */
+enum run_checks : unsigned {
+    /* It leaves out what the models claim (checks/chosen.h). Only for a caller that shows no verdict of the user's
+     * scenario, or whose scenario names the claims already, as that of a hunt does. */
+    CHECKS_NO_CLAIMS = 1,
+    CHECKS_ALL_LAWS = 2,        /* whatever the scenario expects */
+    CHECKS_DEFER_SOMETIMES = 4, /* the caller judges "sometimes" expectations over all its seeds */
+    CHECKS_DEFER_OWN_SEEDS = 8, /* the caller judges the checks whose expectations have their own seeds */
+    CHECKS_TRADE_OFFS = 16, /* it is a design's run in a comparison, where findings are trade-offs, and no failures */
+};
+
 struct run_options {
+    unsigned keep;          /* enum run_keep */
+    unsigned checks;        /* enum run_checks */
     uint64_t tie_salt;      /* overrides the scenario's salt; 0: no override */
-    bool keep_probes;       /* keeps what stories need: some probes, and the steps of services */
-    bool watches_logs;      /* fills in `logs`, as keep_probes does */
-    bool keep_samples;      /* with keep_probes: keeps every probe, even samples of model metrics */
     bool stop_at_violation; /* stops when an invariant breaks: for hunts, which need no metrics */
     uint64_t linear_steps;  /* step budget of searches; 0 means the default */
     /* Names of additional metrics to compute, besides those in the scenario's expectations; ends with NULL. NULL:
      * none. */
     const char *const *metrics;
-    /* The caller needs no single operations, and reads metrics only in the windows of the run and of its expectations.
-     * So the run forgets what it has measured, unless its checks need it. It cannot be saved or changed. */
-    bool is_lean;
-    sim_time series_width; /* of the only series that can be read from a lean run; 0: none */
-    bool is_compared;      /* it is a design's run in a comparison, where findings are trade-offs, and no failures */
-    bool is_one_of_many;   /* the caller judges "sometimes" expectations over all seeds */
-    /* Leaves out what the models claim (checks/chosen.h). Only for a caller that shows no verdict of the user's
-     * scenario, or whose scenario names the claims already, as that of a hunt does. */
-    bool skips_claims;
-    bool judges_laws;      /* all of them, whatever the scenario expects */
-    bool leaves_own_seeds; /* the caller judges the checks whose expectations have their own seeds */
+    sim_time series_width; /* of the only series that can be read from a streaming run; 0: none */
     bool only_heap;        /* uses only the simple event queue; tests compare the usual queue with it */
     /* A failed assertion in a handler stops the run, and violates the check "assertion". Otherwise it ends the process.
      */
@@ -68,8 +79,8 @@ struct run {
     struct load *load;
     struct measures *measures;
     struct states *states;
-    struct log_watch logs; /* with keep_probes or watches_logs */
-    struct probes probes;  /* with keep_samples */
+    struct log_watch logs; /* with KEEP_LOGS or KEEP_STEPS */
+    struct probes probes;  /* with KEEP_SAMPLES */
     uint64_t trace_hash, events;
     sim_time ended;
     bool was_stopped; /* by the progress function, or an interruption */
@@ -93,6 +104,22 @@ struct run {
     struct run_result *result;       /* sim/judge/result.h */
     void (*detach)(struct run *run); /* frees them */
 };
+
+static inline bool run_keeps(const struct run *run, unsigned any_of) {
+    return (run->options.keep & any_of) != 0;
+}
+
+static inline bool run_is_streaming(const struct run *run) {
+    return run_keeps(run, KEEP_ONLY_METRICS);
+}
+
+static inline bool run_skips_claims(const struct run *run) {
+    return (run->options.checks & CHECKS_NO_CLAIMS) != 0;
+}
+
+static inline bool run_is_compared(const struct run *run) {
+    return (run->options.checks & CHECKS_TRADE_OFFS) != 0;
+}
 
 /* Returns the window of an expectation about a metric, or NULL if the run has no window of that name. If the
  * expectation gives its own times, the window is built in `own` and `interval`. */

@@ -2,6 +2,7 @@
 
 #include "sim/check/checks.h"
 #include "sim/machine/operation.h"
+#include "sim/measure/metric_name.h"
 #include "sim/run/checks/assumptions.h"
 #include "sim/scenario/places/regions.h"
 
@@ -372,7 +373,7 @@ bool choice_meets_conditions(const struct scenario *scenario, const char *check)
 }
 
 bool goal_limits_latency(const struct expectation *goal) {
-    return goal->kind == EXPECT_METRIC && goal->has_high && strstr(goal->subject, "latency.") != NULL;
+    return goal->kind == EXPECT_METRIC && goal->has_high && metric_has_word(goal->subject, METRIC_LATENCY);
 }
 
 bool goals_limit_latency(const struct scenario *scenario) {
@@ -387,19 +388,20 @@ bool goals_limit_latency(const struct scenario *scenario) {
 /* The table has medians and p99s. A limit of a higher percentile also limits the next lower of these. */
 static void add_latency_goal(struct latency_goals *goals, const struct scenario *scenario,
                              const struct expectation *goal) {
-    static const char *const prefixes[ACCESS_COUNT] = {"read.", "write."};
-    const char *slash = strchr(goal->subject, '/'), *name = slash != NULL ? slash + 1 : goal->subject;
-    const char *figure = strrchr(name, '.') != NULL ? strrchr(name, '.') + 1 : name;
-    const bool is_tail = text_has_word("p99 p999 max", figure);
+    static const uint64_t kinds[ACCESS_COUNT] = {METRIC_READ, METRIC_WRITE};
+    const struct metric_name name = metric_name_of(goal->subject);
+    const bool is_tail = (name.last & (METRIC_P99 | METRIC_P999 | METRIC_MAX)) != 0;
     if (goal->until != 0 || (goal->window != NULL && !text_has_word("all normal connected", goal->window)) ||
-        (slash != NULL && scenario->workload_count > 1) || (!is_tail && !text_has_word("p50 p90", figure))) {
+        (name.owner_length > 0 && scenario->workload_count > 1) ||
+        (!is_tail && (name.last & (METRIC_P50 | METRIC_P90)) == 0)) {
         return;
     }
+    uint32_t operation = OPERATION_COUNT;
+    metric_find(name.own, &operation);
     for (int access = 0; access < ACCESS_COUNT; access++) {
         double *limit_s = is_tail ? &goals->p99_s[access] : &goals->median_s[access];
-        if (strncmp(name, prefixes[access], strlen(prefixes[access])) == 0 ||
-            strncmp(name, "latency.", strlen("latency.")) == 0 ||
-            (strncmp(name, "request.", strlen("request.")) == 0 && access == (int)access_of(OP_REQUEST))) {
+        if (name.first == kinds[access] || name.first == METRIC_LATENCY ||
+            (operation == OP_REQUEST && access == (int)access_of(OP_REQUEST))) {
             *limit_s = *limit_s > 0 ? fmin(*limit_s, goal->high) : goal->high;
         }
     }

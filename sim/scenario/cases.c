@@ -3,6 +3,7 @@
 #include "sim/base/memory.h"
 #include "sim/format/json.h"
 #include "sim/measure/clients/loss.h"
+#include "sim/measure/metric_name.h"
 #include "sim/scenario/derive.h"
 
 #include <assert.h>
@@ -79,11 +80,10 @@ bool cases_bounds_service(const struct expectation *it) {
     if (it->kind != EXPECT_METRIC || !is_always_meant(it)) {
         return false;
     }
-    if (strstr(it->subject, "latency.") != NULL || strstr(it->subject, "delivery.") != NULL) {
+    if (metric_has_word(it->subject, METRIC_LATENCY | METRIC_DELIVERY)) {
         return it->has_high && !it->has_low;
     }
-    return (strstr(it->subject, "availability") != NULL || strstr(it->subject, "nines") != NULL) && it->has_low &&
-           !it->has_high;
+    return metric_has_word(it->subject, METRIC_AVAILABILITY | METRIC_NINES) && it->has_low && !it->has_high;
 }
 
 /* ---- The list ---- */
@@ -466,7 +466,7 @@ static void keep_peaks(const struct scenario *scenario, cJSON *tree) {
 }
 
 static bool states_rate(const struct scenario *scenario, const struct scenario_case *which) {
-    return which->kind == CASE_LOAD && strchr(scenario->expectations[which->requirement].subject, '/') != NULL;
+    return which->kind == CASE_LOAD && scenario->expectations[which->requirement].is_rate;
 }
 
 static cJSON *make_tree(const struct scenario *scenario, const struct scenario_case *which, uint64_t seed) {

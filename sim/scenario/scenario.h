@@ -66,6 +66,7 @@ struct expectation {
     enum loss_unit unit;        /* survive */
     sim_time rto, rpo;          /* survive */
     double factor;              /* load: on all arrival rates */
+    bool is_rate;               /* load: it is written as a rate, and not as a factor */
     const bool *allowed_places; /* stay_in: by region or zone */
 };
 

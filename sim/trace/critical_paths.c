@@ -28,7 +28,7 @@ struct pursuit {
     step_name forget_at; /* old steps are forgotten when this many are known */
     void (*visit)(void *context, const struct critical_path *path); /* NULL: the paths are kept */
     void *context;
-    bool is_in_order, with_side_calls, is_of_twin;
+    bool is_in_order, with_side_calls, is_of_control;
     uint32_t visited; /* number of paths visited so far, if they are visited in order */
 };
 
@@ -142,7 +142,7 @@ static void pursue(struct pursuit *pursuit, const uint32_t *indices, uint32_t co
         pursuit->work = trace_additions[0] != NULL ? trace_additions[0]->make_index(run) : NULL;
         pursuit->run = run_prepare(run->scenario, &options);
         pursuit->steps = steps_new(pursuit->run->cluster, on_event_ended, pursuit);
-        if (pursuit->is_of_twin) {
+        if (pursuit->is_of_control) {
             cluster_cancel_faults(pursuit->run->cluster);
         }
         run_until(pursuit->run, run->scenario->duration);
@@ -168,8 +168,8 @@ struct critical_paths critical_paths_of(const struct run *run, const uint32_t *i
     return pursuit.paths;
 }
 
-struct critical_paths critical_paths_of_twin(const struct run *twin, const uint32_t *indices, uint32_t count) {
-    struct pursuit pursuit = {.first = twin, .is_of_twin = true};
+struct critical_paths critical_paths_of_control(const struct run *control, const uint32_t *indices, uint32_t count) {
+    struct pursuit pursuit = {.first = control, .is_of_control = true};
     pursue(&pursuit, indices, count);
     return pursuit.paths;
 }

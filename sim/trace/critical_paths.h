@@ -25,7 +25,7 @@ struct critical_paths {
  * run stops when the last of them ends. Free with critical_paths_free. */
 struct critical_paths critical_paths_of(const struct run *run, const uint32_t *indices, uint32_t count);
 /* The same for a run whose faults were cancelled before its first event. */
-struct critical_paths critical_paths_of_twin(const struct run *twin, const uint32_t *indices, uint32_t count);
+struct critical_paths critical_paths_of_control(const struct run *control, const uint32_t *indices, uint32_t count);
 void critical_paths_free(struct critical_paths *paths);
 /* Like critical_paths_of, for many operations. Visits the paths in the order in which they end, and frees each when
  * `visit` returns. */

@@ -86,12 +86,12 @@ static void write_sum(const struct run *run, const struct critical_path *path, s
 }
 
 /* Writes the sums of the lines whose requests are in this run. */
-static void explain(const struct run *run, bool is_twin, const struct medians *medians) {
+static void explain(const struct run *run, bool is_control, const struct medians *medians) {
     const uint32_t operations = load_history(run->load)->count;
     bool *is_chosen = memory_new(operations, sizeof *is_chosen);
     uint32_t *indices = memory_new(medians->count, sizeof *indices), count = 0;
     for (uint32_t i = 0; i < medians->count; i++) {
-        if (medians->lines[i].is_in_twin == is_twin) {
+        if (medians->lines[i].is_in_control == is_control) {
             is_chosen[medians->lines[i].operation] = true;
         }
     }
@@ -101,10 +101,10 @@ static void explain(const struct run *run, bool is_twin, const struct medians *m
         }
     }
     struct critical_paths paths =
-        is_twin ? critical_paths_of_twin(run, indices, count) : critical_paths_of(run, indices, count);
+        is_control ? critical_paths_of_control(run, indices, count) : critical_paths_of(run, indices, count);
     for (uint32_t i = 0; i < count; i++) {
         for (struct median_line *it = medians->lines; it < medians->lines + medians->count; it++) {
-            if (it->is_in_twin == is_twin && it->operation == indices[i]) {
+            if (it->is_in_control == is_control && it->operation == indices[i]) {
                 write_sum(run, &paths.items[i], it);
             }
         }
@@ -126,17 +126,17 @@ void medians_explain_one(const struct run *run, uint32_t operation, struct text 
 struct measured_table {
     struct choice_setting setting;
     struct run_cells cells;
-    struct run_requests own, of_twin;
-    struct run *twin; /* NULL: it has none */
+    struct run_requests own, of_control;
+    struct run *control; /* NULL: it has none */
 };
 
 static void measure_table(const struct run *run, struct measured_table *table) {
     choice_setting_add(&table->setting, run->scenario);
     struct table_measuring *measuring = table_begin(run, &table->setting, false, &table->cells);
     table_take_run(measuring, run);
-    table->twin = control_run_replay(run, &table->setting, measuring);
-    if (table->twin != NULL) {
-        requests_end(requests_begin(table->twin, &table->setting), &table->of_twin);
+    table->control = control_run_replay(run, &table->setting, measuring);
+    if (table->control != NULL) {
+        requests_end(requests_begin(table->control, &table->setting), &table->of_control);
     }
     table_end(measuring, run, &table->own);
 }
@@ -162,8 +162,8 @@ static void add_period(const struct scenario *scenario, const struct measured_ta
     if (index != NORMAL_PERIOD) {
         line.when = periods_describe(scenario, &plan, index - 1).during;
     }
-    line.is_in_twin = table->twin != NULL && (index == NORMAL_PERIOD || index > plan.count);
-    const struct run_requests *requests = line.is_in_twin ? &table->of_twin : &table->own;
+    line.is_in_control = table->control != NULL && (index == NORMAL_PERIOD || index > plan.count);
+    const struct run_requests *requests = line.is_in_control ? &table->of_control : &table->own;
     for (uint32_t i = 0; i < ACCESS_COUNT * setting->region_count && period->has_happened; i++) {
         const uint32_t access = i / setting->region_count, region = i % setting->region_count;
         const struct noted_request *request =
@@ -183,17 +183,17 @@ static void add_period(const struct scenario *scenario, const struct measured_ta
 }
 
 struct medians medians_of(const struct run *run) {
-    assert(!run->options.is_lean);
+    assert(!run_is_streaming(run));
     struct medians medians = {.seed = run->seed};
     struct measured_table *table = memory_new(1, sizeof *table);
     measure_table(run, table);
     for (uint32_t i = 0; i < table->cells.period_count; i++) {
         add_period(run->scenario, table, i, &medians);
     }
-    if (table->twin != NULL) {
-        explain(table->twin, true, &medians);
-        requests_free(&table->of_twin);
-        run_free(table->twin);
+    if (table->control != NULL) {
+        explain(table->control, true, &medians);
+        requests_free(&table->of_control);
+        run_free(table->control);
         crash_about(run->cluster);
     }
     explain(run, false, &medians);

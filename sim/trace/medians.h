@@ -9,8 +9,8 @@
 struct median_line {
     uint32_t period;
     struct phrase when, cell; /* "normally"; "read in Tokyo" */
-    uint32_t operation;       /* its index in the history of the run, or of the twin */
-    bool is_in_twin;
+    uint32_t operation;       /* its index in the history of the run, or of the control run */
+    bool is_in_control;
     sim_time time;
     struct text sum; /* "97 ms = 75 ms round trip to Ireland + ..." */
 };
@@ -21,7 +21,7 @@ struct medians {
     uint64_t seed;
 };
 
-/* `run` is concluded, and not lean. This repeats it once, and its twin twice. */
+/* `run` is concluded, and not lean. This repeats it once, and its control run twice. */
 struct medians medians_of(const struct run *run);
 /* Adds the sum for any one request of such a run that has succeeded. This repeats the run once. */
 void medians_explain_one(const struct run *run, uint32_t operation, struct text *sum);

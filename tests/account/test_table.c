@@ -12,7 +12,7 @@
 
 enum { HERE, THERE, REGIONS, END = 20000, STEP = 100, USUAL = 10 };
 
-static struct run_requests own, twin;
+static struct run_requests own, control;
 static struct period_cells periods[MOST_PERIODS];
 static const struct period_cells *const fault = &periods[1];
 
@@ -28,10 +28,10 @@ static void add_writes(struct run_requests *requests, int step) {
 
 static void begin(int step) {
     requests_free(&own);
-    requests_free(&twin);
+    requests_free(&control);
     memset(periods, 0, sizeof periods);
     add_writes(&own, step);
-    add_writes(&twin, step);
+    add_writes(&control, step);
 }
 
 /* The writes that begin in this time end at `end`; if that is negative, they end so long after they began. */
@@ -56,9 +56,9 @@ static void change_all(struct run_requests *requests, struct interval time, sim_
 
 static void measure_fault(sim_time from, sim_time until, bool is_cut) {
     struct interval stretch = {from * MS, until * MS};
-    const struct fault_comparison comparison = {&own, &twin, true, 0, 10000 * MS, {.items = &stretch, .count = is_cut},
-                                                NULL, 0};
-    normal_measure(&twin, &(struct fault_periods){.end = END * MS}, (struct interval){0, END * MS}, periods);
+    const struct fault_comparison comparison = {
+        &own, &control, true, 0, 10000 * MS, {.items = &stretch, .count = is_cut}, NULL, 0};
+    normal_measure(&control, &(struct fault_periods){.end = END * MS}, (struct interval){0, END * MS}, periods);
     faults_measure(&comparison, &(struct fault_times){&stretch, 1, END * MS}, 1, periods);
 }
 
@@ -70,7 +70,7 @@ static void expect_seconds(double found, double expected) {
     ck_assert_double_eq_tol(found, expected, 1e-6);
 }
 
-START_TEST(a_run_like_its_twin_has_no_stop) {
+START_TEST(a_run_like_its_control_has_no_stop) {
     begin(STEP);
     measure(5000, 10000);
     ck_assert_double_eq(fault->cells[HERE][ACCESS_WRITE].asked, 50);
@@ -192,7 +192,7 @@ END_TEST
 START_TEST(a_system_that_is_always_slow_has_no_stop) {
     begin(4000);
     change_all(&own, (struct interval){0, END}, -3500, false);
-    change_all(&twin, (struct interval){0, END}, -3500, false);
+    change_all(&control, (struct interval){0, END}, -3500, false);
     measure(3000, 10000);
     ck_assert_double_eq(fault->stop.length_s, 0);
     expect_seconds(fault->cells[HERE][ACCESS_WRITE].median_s, 3.5);
@@ -200,17 +200,17 @@ START_TEST(a_system_that_is_always_slow_has_no_stop) {
 END_TEST
 
 /* 40 of the 200 writes fail in both runs, and 10 of them begin in the fault. */
-START_TEST(what_fails_in_the_twin_does_not_count_against_the_fault) {
+START_TEST(what_fails_in_the_control_does_not_count_against_the_fault) {
     begin(STEP);
     change_all(&own, (struct interval){9000, 13000}, -50, true);
-    change_all(&twin, (struct interval){9000, 13000}, -50, true);
+    change_all(&control, (struct interval){9000, 13000}, -50, true);
     measure(5000, 10000);
     const struct cell *cell = &fault->cells[HERE][ACCESS_WRITE];
     ck_assert_double_eq(cell->failed, 10);
-    ck_assert_double_eq(cell->failed_in_twin, 10);
+    ck_assert_double_eq(cell->failed_in_control, 10);
     ck_assert_double_eq(fault->stop.length_s, 0);
     ck_assert_double_eq(fault->recovery_s, 0);
-    expect_seconds(normal_count_failures(&twin, (struct interval){0, END * MS}, 0).share, 0.2);
+    expect_seconds(normal_count_failures(&control, (struct interval){0, END * MS}, 0).share, 0.2);
 }
 END_TEST
 
@@ -233,8 +233,8 @@ START_TEST(a_request_in_flight_at_the_next_fault_belongs_to_that_one) {
     begin(STEP);
     change(&own, HERE, (struct interval){10000, 11800}, -50, false);
     change(&own, HERE, (struct interval){11800, 12000}, -300, true);
-    normal_measure(&twin, &(struct fault_periods){.end = END * MS}, (struct interval){0, END * MS}, periods);
-    faults_measure(&(struct fault_comparison){&own, &twin, true, 0, 10000 * MS, {0}, NULL, 0}, times, 2, periods);
+    normal_measure(&control, &(struct fault_periods){.end = END * MS}, (struct interval){0, END * MS}, periods);
+    faults_measure(&(struct fault_comparison){&own, &control, true, 0, 10000 * MS, {0}, NULL, 0}, times, 2, periods);
     ck_assert(isinf(periods[1].recovery_s));
     ck_assert_double_eq(periods[1].cells[HERE][ACCESS_WRITE].failed, 0);
     ck_assert_double_eq(periods[2].cells[HERE][ACCESS_WRITE].failed, 2);
@@ -246,8 +246,8 @@ END_TEST
 START_TEST(a_phase_and_its_recovery_are_not_normal) {
     const struct fault_periods plan = {.items = {{10000 * MS, 12000 * MS}}, .phase_count = 1, .end = END * MS};
     begin(STEP);
-    change_all(&twin, (struct interval){10000, 13000}, -80, false);
-    normal_measure(&twin, &plan, (struct interval){0, END * MS}, periods);
+    change_all(&control, (struct interval){10000, 13000}, -80, false);
+    normal_measure(&control, &plan, (struct interval){0, END * MS}, periods);
     ck_assert_double_eq(periods[NORMAL_PERIOD].cells[HERE][ACCESS_WRITE].asked, 170);
     expect_seconds(periods[NORMAL_PERIOD].cells[HERE][ACCESS_WRITE].p99_s, 0.01);
     ck_assert_double_eq(periods[1].cells[HERE][ACCESS_WRITE].asked, 20);
@@ -259,7 +259,7 @@ END_TEST
 static Suite *make_suite(void) {
     Suite *suite = suite_create("table");
     TCase *tests = tcase_create("by hand");
-    tcase_add_test(tests, a_run_like_its_twin_has_no_stop);
+    tcase_add_test(tests, a_run_like_its_control_has_no_stop);
     tcase_add_test(tests, a_stop_begins_when_a_request_is_due);
     tcase_add_test(tests, a_stop_is_measured_to_its_end_and_a_long_one_makes_requests_wait);
     tcase_add_test(tests, a_region_that_is_cut_off_does_not_hide_the_failover);
@@ -270,7 +270,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_stop_without_an_end_is_open);
     tcase_add_test(tests, idle_time_is_no_stop);
     tcase_add_test(tests, a_system_that_is_always_slow_has_no_stop);
-    tcase_add_test(tests, what_fails_in_the_twin_does_not_count_against_the_fault);
+    tcase_add_test(tests, what_fails_in_the_control_does_not_count_against_the_fault);
     tcase_add_test(tests, failures_around_a_fault_belong_to_it);
     tcase_add_test(tests, a_request_in_flight_at_the_next_fault_belongs_to_that_one);
     tcase_add_test(tests, a_phase_and_its_recovery_are_not_normal);

@@ -14,7 +14,7 @@ static struct scenario *scenario;
 static struct run *run;
 
 static void execute_with(const char *text, uint64_t linear_steps) {
-    struct run_options options = {.linear_steps = linear_steps, .skips_claims = true};
+    struct run_options options = {.checks = CHECKS_NO_CLAIMS, .linear_steps = linear_steps};
     scenario = scenario_of(text, 1);
     run = evaluate(scenario, &options, &evaluation_of_rows);
 }
@@ -109,8 +109,8 @@ START_TEST(a_check_that_looked_at_nothing_is_inconclusive) {
             "'nodes': 1}},"
             " 'workload': {'kind': 'requests'}, 'expect': [{'check': 'election-safety'}]}");
     ck_assert_int_eq(result_verdict(run->result), VERDICT_INCONCLUSIVE);
-    ck_assert_str_eq(run->result->expectations[0].detail,
-                     "there was nothing to judge: no election among several nodes");
+    ck_assert_int_eq(run->result->expectations[0].reason.code, REASON_NO_CHANCE);
+    ck_assert_str_eq(run->result->expectations[0].reason.names[0], "election among several nodes");
     ck_assert_uint_eq(run->result->check_count, 1);
 }
 END_TEST
@@ -142,9 +142,10 @@ START_TEST(linearizable_without_a_history_of_data_is_inconclusive) {
             "'nodes': 1}},"
             " 'workload': {'kind': 'requests'}, 'expect': [{'check': 'linearizable'}]}");
     ck_assert_int_eq(result_verdict(run->result), VERDICT_INCONCLUSIVE);
-    ck_assert_str_eq(run->result->expectations[0].detail,
-                     "there was nothing to judge: no read of a key that a client has written; "
-                     "use fewer \"keys\", or more requests");
+    const struct reason *reason = &run->result->expectations[0].reason;
+    ck_assert_int_eq(reason->code, REASON_NO_CHANCE);
+    ck_assert_str_eq(reason->names[0], "read of a key that a client has written");
+    ck_assert_str_eq(reason->names[1], "use fewer \"keys\", or more requests");
 }
 END_TEST
 
@@ -217,7 +218,7 @@ END_TEST
 START_TEST(a_checker_out_of_budget_is_inconclusive) {
     execute_with(RAFT("'expect': [{'check': 'linearizable'}]"), 1);
     ck_assert_int_eq(result_verdict(run->result), VERDICT_INCONCLUSIVE);
-    ck_assert_str_eq(run->result->expectations[0].detail, "no verdict was reached");
+    ck_assert_int_eq(run->result->expectations[0].reason.code, REASON_NO_VERDICT);
 }
 END_TEST
 
@@ -263,7 +264,7 @@ START_TEST(a_metric_without_samples_is_inconclusive) {
     execute(RAFT("'expect': [{'metric': 'cas.latency.p50', 'at_most': '1s'}]"));
     ck_assert_int_eq(result_verdict(run->result), VERDICT_INCONCLUSIVE);
     ck_assert(!run->result->expectations[0].has_value);
-    ck_assert_str_eq(run->result->expectations[0].detail, "it has no samples");
+    ck_assert_int_eq(run->result->expectations[0].reason.code, REASON_NO_SAMPLES);
 }
 END_TEST
 

@@ -39,9 +39,9 @@ static void expect_same(const struct run *one, const struct run *other, bool (*i
         }
     }
     ck_assert_uint_gt(compared, 40);
-    for (uint32_t i = 0; i < one->check_count && is_compared == NULL; i++) {
-        ck_assert_uint_eq(one->checks[i].result.looked_at, other->checks[i].result.looked_at);
-        ck_assert_str_eq(one->checks[i].result.detail, other->checks[i].result.detail);
+    for (uint32_t i = 0; i < one->result->check_count && is_compared == NULL; i++) {
+        ck_assert_uint_eq(one->result->checks[i].result.looked_at, other->result->checks[i].result.looked_at);
+        ck_assert_str_eq(one->result->checks[i].result.detail, other->result->checks[i].result.detail);
     }
 }
 
@@ -64,12 +64,12 @@ static const char *const replicas =
 
 START_TEST(leaving_out_fresh_reads_changes_no_result) {
     struct scenario *scenario = scenario_with(replicas, "", "no-lost-writes");
-    struct run *lean =
-        evaluate(scenario, &(struct run_options){.is_lean = true, .skips_claims = true}, &evaluation_of_rows);
-    struct run *whole = evaluate(scenario, &(struct run_options){.skips_claims = true}, &evaluation_of_rows);
+    struct run *lean = evaluate(scenario, &(struct run_options){.keep = KEEP_ONLY_METRICS, .checks = CHECKS_NO_CLAIMS},
+                                &evaluation_of_rows);
+    struct run *whole = evaluate(scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS}, &evaluation_of_rows);
     expect_same(whole, lean, NULL);
-    ck_assert_double_gt(whole->expectations[1].value, 0);
-    ck_assert_double_eq(lean->expectations[1].value, whole->expectations[1].value);
+    ck_assert_double_gt(whole->result->expectations[1].value, 0);
+    ck_assert_double_eq(lean->result->expectations[1].value, whole->result->expectations[1].value);
     ck_assert_uint_lt(load_judged(lean->load)->count, load_count(lean->load) - 10000);
     run_free(lean);
     run_free(whole);
@@ -87,10 +87,10 @@ START_TEST(merging_the_samples_of_a_model_changes_no_result) {
                     " 'faults': [{'at': '10s', 'for': '100ms', 'pause': 'cache'}],"
                     " 'expect': [{'metric': 'cache.hits.count', 'window': {'from': '5s', 'to': '6s'}, 'at_least': 1}]}",
                     1);
-    struct run *lean = evaluate(scenario, &(struct run_options){.is_lean = true}, &evaluation_of_rows);
+    struct run *lean = evaluate(scenario, &(struct run_options){.keep = KEEP_ONLY_METRICS}, &evaluation_of_rows);
     struct run *whole = evaluate(scenario, &(struct run_options){0}, &evaluation_of_rows);
     expect_same(whole, lean, NULL);
-    ck_assert_double_eq(lean->expectations[0].value, whole->expectations[0].value);
+    ck_assert_double_eq(lean->result->expectations[0].value, whole->result->expectations[0].value);
     ck_assert_uint_lt(4 * measures_own(lean->measures, 0, 0)->count, measures_own(whole->measures, 0, 0)->count);
     run_free(lean);
     run_free(whole);
@@ -127,13 +127,13 @@ START_TEST(a_share_of_the_keys_changes_neither_the_run_nor_its_usual_metrics) {
     struct scenario *all = scenario_with(clicks, steps, "1"), *some = scenario_with(clicks, steps, "0.1");
     struct run *whole = evaluate(all, &(struct run_options){0}, &evaluation_of_rows),
                *kept = evaluate(some, &(struct run_options){0}, &evaluation_of_rows);
-    struct run *lean = evaluate(some, &(struct run_options){.is_lean = true}, &evaluation_of_rows);
+    struct run *lean = evaluate(some, &(struct run_options){.keep = KEEP_ONLY_METRICS}, &evaluation_of_rows);
     expect_same(whole, lean, is_of_all_keys);
     expect_same(kept, lean, NULL);
 #ifndef CORE_ALONE
     ck_assert_uint_gt(journal_of(lean->cluster)->last_change, 80000);
 #endif
-    ck_assert_int_eq(lean->verdict, VERDICT_HOLDS);
+    ck_assert_int_eq(result_verdict(lean->result), VERDICT_HOLDS);
     ck_assert_uint_eq(load_history(kept->load)->count, load_count(whole->load));
     /* 500 of 5,000 keys, with a standard deviation of 21. */
     ck_assert_double_eq_tol(value_of(lean, "db.clicks/effect.count") / value_of(whole, "db.clicks/effect.count"), 0.1,
@@ -166,7 +166,7 @@ START_TEST(a_share_of_the_keys_convicts_only_wrong_designs) {
                    {"{'increment': 'db.clicks'}, {'increment': 'db.clicks'}", VERDICT_VIOLATED},
                    {"{'read': 'db.clicks', 'if_missing': [{'write': 'db.clicks'}]}", VERDICT_VIOLATED}};
     struct scenario *scenario = scenario_with(counts, designs[_i].steps, "exactly-once");
-    struct run *run = evaluate(scenario, &(struct run_options){.is_lean = true}, &evaluation_of_rows);
+    struct run *run = evaluate(scenario, &(struct run_options){.keep = KEEP_ONLY_METRICS}, &evaluation_of_rows);
     ck_assert_int_eq(run->result->expectations[0].verdict, designs[_i].verdict);
     run_free(run);
     scenario_free(scenario);
@@ -205,7 +205,7 @@ START_TEST(a_lean_run_does_not_grow_with_its_length) {
         "{'title': 'long', 'defaults': 'textbook', 'duration': '500s', 'systems': {'web': {'model': 'station'}},"
         " 'workload': {'kind': 'requests', 'clients': 10, 'arrivals': {'poisson': '1000/s'}}}",
         1);
-    struct run *run = evaluation_begin(scenario, &(struct run_options){.is_lean = true}, &evaluation_of_rows);
+    struct run *run = evaluation_begin(scenario, &(struct run_options){.keep = KEEP_ONLY_METRICS}, &evaluation_of_rows);
     run->measures_config.most_exact = 10000;
     run_until(run, 150 * SIM_SECOND);
     size_t before = bytes_of(run);

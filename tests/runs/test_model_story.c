@@ -13,7 +13,7 @@
 
 /* Runs the scenario, and frees it. test_story.c has the causes and the steps of elections. */
 static void assert_story(struct scenario *scenario, const char *const *expected, uint32_t count) {
-    struct run_options options = {.keep_probes = true};
+    struct run_options options = {.keep = KEEP_STEPS};
     struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
     struct story story;
     story_tell(run, &story);

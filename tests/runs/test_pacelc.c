@@ -53,8 +53,10 @@ END_TEST
 START_TEST(another_label_is_violated_with_the_reason) {
     execute(RAFT(IN_BOTH, REGIONS, "{'pacelc': 'PA/EC'}"));
     ck_assert_int_eq(result_verdict(run->result), VERDICT_VIOLATED);
-    ck_assert_ptr_nonnull(
-        strstr(run->result->expectations[0].detail, "PC/EC, since not every side serves its requests (at worst 0%)"));
+    const struct reason *reason = &run->result->expectations[0].reason;
+    ck_assert_int_eq(reason->code, REASON_OTHER_LABEL);
+    ck_assert_str_eq(reason->names[0], "PC/EC");
+    ck_assert_ptr_nonnull(strstr(reason->names[1], "not every side serves its requests (at worst 0%)"));
 }
 END_TEST
 

@@ -157,7 +157,7 @@ static uint32_t records_of(const char *model, const char *faults) {
     char text[1024];
     snprintf(text, sizeof text, SCENARIO, model, faults);
     struct scenario *scenario = scenario_of(text, 1);
-    struct run_options options = {.keep_probes = true, .keep_samples = true};
+    struct run_options options = {.keep = KEEP_STEPS | KEEP_SAMPLES};
     struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
     uint32_t records = run->probes.count;
     run_free(run);

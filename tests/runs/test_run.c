@@ -24,7 +24,7 @@
     "  {'metric': 'read.latency.p50', 'at_most': '1s'}, {'fault': 'kill', 'touched': {'at_least': 1}}]}"
 
 static struct run *run_text(const char *text, uint64_t seed, struct scenario **scenario) {
-    struct run_options options = {.keep_probes = true};
+    struct run_options options = {.keep = KEEP_STEPS};
     *scenario = scenario_of(text, seed);
     return evaluate(*scenario, &options, &evaluation_of_rows);
 }
@@ -119,7 +119,7 @@ static double messages_per_op(const struct run *run) {
 START_TEST(a_run_may_be_stepped_and_stays_the_same) {
     struct scenario *scenario;
     struct run *whole = run_text(RAFT, 1, &scenario);
-    struct run_options options = {.keep_probes = true};
+    struct run_options options = {.keep = KEEP_STEPS};
     struct run *stepped = evaluation_begin(scenario, &options, &evaluation_of_rows);
     while (run_advance(stepped, scenario->duration, 1) > 0) {
     }
@@ -530,7 +530,8 @@ START_TEST(a_run_of_any_size_notes_messages_for_progress) {
                  " 'workload': {'kind': 'register', 'arrivals': {'poisson': '100/s'}}, 'expect': [%s]}",
                  rows[i].duration, rows[i].expect);
         struct scenario *scenario = scenario_of(text, 1);
-        struct run *run = evaluation_begin(scenario, &(struct run_options){.is_lean = true}, &evaluation_of_rows);
+        struct run *run =
+            evaluation_begin(scenario, &(struct run_options){.keep = KEEP_ONLY_METRICS}, &evaluation_of_rows);
         run_until(run, 2 * SIM_SECOND);
         const node_id leader = cluster_leader(run->cluster, 0);
         ck_assert_int_eq(steps_last_message(run->invariants[0], leader, (leader + 1) % 3).type != NULL, rows[i].notes);

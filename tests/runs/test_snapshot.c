@@ -105,7 +105,7 @@ static void assert_same(struct text *got, const struct text *expected) {
     text_free(got);
 }
 
-static const struct run_options with_probes = {.keep_probes = true, .keep_samples = true, .linear_steps = 20000};
+static const struct run_options with_probes = {.keep = KEEP_STEPS | KEEP_SAMPLES, .linear_steps = 20000};
 
 static void try_again(struct scenario *scenario) {
     static const sim_time moments[] = {0, 400 * SIM_MILLISECOND, 1490 * SIM_MILLISECOND};

@@ -13,7 +13,7 @@
 
 static enum verdict verdict_of(const char *text, bool is_one_of_many) {
     struct scenario *scenario = scenario_of(text, 1);
-    struct run_options options = {.is_one_of_many = is_one_of_many};
+    struct run_options options = {.checks = is_one_of_many ? CHECKS_DEFER_SOMETIMES : 0};
     struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
     enum verdict verdict = result_verdict(run->result);
     run_free(run);

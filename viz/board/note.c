@@ -1,8 +1,8 @@
 #include "viz/board/note.h"
 
+#include "sim/report/additions.h"
 #include "sim/report/fault_words.h"
 #include "sim/report/link_words.h"
-#include "sim/run/additions.h"
 #include "sim/run/words/names.h"
 
 static const char *name_of(const struct glance *glance, uint32_t system) {
@@ -246,7 +246,7 @@ static struct phrase find_cause(const void *context, const struct run *run, stru
                         : cause_added(run, (struct cause_question){.kind = CAUSE_IN_KEYS, .period = period}).words;
 }
 
-struct sentence sentence_with_notes(const struct run *run, const struct run_account *account,
-                                    const struct readings *readings, const struct course *course) {
-    return headline_of(run, account, course, &(struct sentence_notes){find_cause, readings});
+struct sentence sentence_with_notes(const struct run *run, const struct run_report *report,
+                                    const struct readings *readings, const struct time_series *course) {
+    return headline_of(run, report, course, &(struct sentence_notes){find_cause, readings});
 }

@@ -24,7 +24,7 @@ struct note {
 struct note note_of(const struct glance *glance);
 
 /* The sentence about a concluded run, with a cause from its notes if they have one. */
-struct sentence sentence_with_notes(const struct run *run, const struct run_account *account,
-                                    const struct readings *readings, const struct course *course);
+struct sentence sentence_with_notes(const struct run *run, const struct run_report *report,
+                                    const struct readings *readings, const struct time_series *course);
 
 #endif

@@ -196,7 +196,7 @@ static sim_time run_watched(const struct scenario *design, uint64_t seed, struct
         watch->trial->trouble = phrase_of("This design takes no such request.");
         return SIM_NEVER;
     }
-    watch->run = run_prepare(tried, &(struct run_options){.skips_claims = true, .is_one_of_many = true});
+    watch->run = run_prepare(tried, &(struct run_options){.checks = CHECKS_NO_CLAIMS | CHECKS_DEFER_SOMETIMES});
     run_stop_judging(watch->run);
     cluster_watch_stage(watch->run->cluster, &watch->stage);
     sim_time until = watch->post_at < watch->load_at ? watch->post_at : watch->load_at;

@@ -3,6 +3,7 @@
 #include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/measure/metric.h"
+#include "sim/measure/metric_name.h"
 #include "sim/scenario/scenario.h"
 #include "sim/study/choice/choice.h"
 
@@ -110,7 +111,7 @@ static const char *words_of_time(struct many *many, const char *name, const stru
 void many_take_words(struct many *many, const struct model_list *models) {
     for (uint32_t m = 0; m < many->metric_count; m++) {
         struct many_metric *metric = &many->metrics[m];
-        for (uint32_t i = 0; i < models->count && metric->words == NULL && strchr(metric->name, '/') == NULL; i++) {
+        for (uint32_t i = 0; i < models->count && metric->words == NULL && !metric_has_owner(metric->name); i++) {
             metric->words = words_of_time(many, metric->name, models->models[i]);
         }
     }
@@ -270,10 +271,12 @@ static int best_first(const void *a, const void *b) {
 
 static void mark_repetitions(struct ranked *ranked, uint32_t count) {
     for (uint32_t i = 0; i < count; i++) {
-        const char *name = ranked[i].metric->name, *latency = strstr(name, ".latency.");
-        for (uint32_t k = 0; k < i && latency != NULL && ranked[i].movement > 0; k++) {
-            const size_t length = (size_t)(latency - name) + strlen(".latency.");
-            ranked[i].is_repetition = ranked[i].is_repetition || strncmp(name, ranked[k].metric->name, length) == 0;
+        const char *name = ranked[i].metric->name;
+        for (uint32_t k = 0; k < i && metric_is_latency_of_kind(name) && ranked[i].movement > 0; k++) {
+            const char *other = ranked[k].metric->name;
+            ranked[i].is_repetition |=
+                metric_is_latency_of_kind(other) &&
+                text_is_same(metric_with_statistic(name, "").name, metric_with_statistic(other, "").name);
         }
     }
 }

@@ -63,18 +63,18 @@ static struct scenario *read_point(struct store *store, const struct grid *grid,
 /* False: the store has no cells for this point. */
 static bool take_runs(struct store *store, uint64_t point, struct choice_row *row) {
     sqlite3_stmt *statement = NULL;
-    struct run_account *account = memory_new(1, sizeof *account);
+    struct run_report *report = memory_new(1, sizeof *report);
     sqlite3_prepare_v2(store_database(store),
                        "SELECT seed, detail FROM checks WHERE point=? AND kind='service' ORDER BY seed", -1, &statement,
                        NULL);
     sqlite3_bind_int64(statement, 1, (sqlite3_int64)point);
     while (row->seed_count < MOST_SEEDS && sqlite3_step(statement) == SQLITE_ROW) {
-        if (record_read_cells(store_text(statement, 1), &account->cells)) {
-            choice_add_account(row, (uint64_t)sqlite3_column_int64(statement, 0), account);
+        if (record_read_cells(store_text(statement, 1), &report->cells)) {
+            choice_add_report(row, (uint64_t)sqlite3_column_int64(statement, 0), report);
         }
     }
     sqlite3_finalize(statement);
-    free(account);
+    free(report);
     return row->seed_count > 0;
 }
 

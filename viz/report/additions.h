@@ -10,7 +10,8 @@ struct html_addition {
     /* The first two return true if they have written a story, which then replaces that of the core. */
     bool (*lead)(const struct run *run, const struct sentence *sentence, struct text *out); /* a whole section */
     bool (*violation)(const struct run *run, const struct run_check *check, bool is_folded, struct text *out);
-    void (*sections)(const struct run *run, const struct fullness *fullness, struct text *out); /* after violations */
+    void (*sections)(const struct run *run, const struct utilisation *utilisation,
+                     struct text *out); /* after violations */
 };
 extern const struct html_addition *const html_additions[];
 

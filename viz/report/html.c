@@ -74,7 +74,7 @@ static void add_head(const struct report *report, const char *body) {
     char events[AXIS_LABEL_BYTES], simulated[AXIS_LABEL_BYTES];
     text_add(report->out, "<header class=\"of-run\">\n");
     page_head(report->out, scenario->title, scenario->question, NULL);
-    const uint32_t warnings = findings_count_warnings(&report->source->account->findings);
+    const uint32_t warnings = findings_count_warnings(&report->source->report->findings);
     struct text words = {0};
     const char *answer = answer_beside_violation(run, &words), *as_expected = fact_verdict_note(report->facts);
     if (answer != NULL) {
@@ -94,7 +94,7 @@ static void add_head(const struct report *report, const char *body) {
         (unsigned long long)run->seed,
         format_value(simulated, sizeof simulated, UNIT_SECONDS, fact_seconds(run->ended)),
         format_value(events, sizeof events, UNIT_COUNT, (double)run->events));
-    const struct run_finding *worst = findings_find_worst(&report->source->account->findings);
+    const struct run_finding *worst = findings_find_worst(&report->source->report->findings);
     if (worst != NULL && worst->fact.level == FINDING_WARNING) {
         page_paragraph(report->out, "",
                        phrase_of("%s.", phrase_capital(finding_brief(worst, 0).text, run->scenario).text).text);
@@ -464,10 +464,10 @@ static void add_origin(const struct report *report) {
 
 /* `violation` stands at the top of the page, so the list only names it. It may be NULL. */
 static void add_findings(const struct report *report, const struct counterexample *violation) {
-    struct findings *findings = findings_copy(&report->source->account->findings);
+    struct findings *findings = findings_copy(&report->source->report->findings);
     for (struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
-        if (violation != NULL && it->fact.kind == FINDING_VIOLATED &&
-            strcmp(it->subject.text, violation->check->label) == 0) {
+        if (violation != NULL && it->fact.kind == FINDING_VIOLATED && it->fact.form == FOUND_CHECK &&
+            &report->source->run->result->checks[it->fact.index] == violation->check) {
             it->detail = (struct phrase){""};
         }
     }
@@ -477,12 +477,12 @@ static void add_findings(const struct report *report, const struct counterexampl
 
 static void add_first_screen(struct report *report) {
     const struct run *run = report->run;
-    const struct run_account *account = report->source->account;
-    const struct course course = table_course(run);
-    const struct sentence sentence = headline_of(run, account, &course, NULL);
+    const struct run_report *told = report->source->report;
+    const struct time_series course = table_time_series(run);
+    const struct sentence sentence = headline_of(run, told, &course, NULL);
     struct counterexample *violation = may_replay(report) ? counterexample_of(run) : NULL;
     facts_take_counterexample(report->facts, violation);
-    struct choice *choice = choice_of_run(run, account);
+    struct choice *choice = choice_of_run(run, told);
     const bool has_services = run->scenario->design != NULL && may_replay(report);
     const bool has_cause = has_services && sentence.tone == TONE_BAD;
     const bool leads_with_findings = violation == NULL && (result_verdict(run->result) != VERDICT_HOLDS || has_cause);
@@ -495,7 +495,7 @@ static void add_first_screen(struct report *report) {
     } else if (leads_with_findings) {
         add_findings(report, NULL);
     }
-    if (has_cause && !headline_is_finding(&sentence, &account->findings)) {
+    if (has_cause && !headline_is_finding(&sentence, &told->findings)) {
         html_sentence(&sentence, report->out);
     } else if (has_cause && sentence.cause.text[0] != '\0') { /* no finding traces a cause through services */
         page_paragraph(report->out, "cause", sentence.cause.text);
@@ -528,7 +528,7 @@ static void add_first_screen(struct report *report) {
 void html_report(const struct html_source *source, struct text *out) {
     const struct run *run = source->run;
     struct facts *facts = facts_of_run(source->run);
-    facts_take_account(facts, run, source->account);
+    facts_take_report(facts, run, source->report);
     place_words_in_facts(facts);
     struct text body = {0};
     struct report report = {.source = source, .run = run, .facts = facts, .out = &body};
@@ -536,7 +536,7 @@ void html_report(const struct html_source *source, struct text *out) {
     add_violations(&report);
     if (run->scenario->design != NULL) {
         FOR_ADDITIONS(it, html_additions, sections) {
-            (*it)->sections(run, source->fullness, &body);
+            (*it)->sections(run, source->utilisation, &body);
         }
     }
     add_plots(&report);

@@ -7,12 +7,12 @@
 #include "sim/report/run_report.h"
 #include "viz/report/html_page.h"
 
-struct run_account;
+struct run_report;
 
 struct html_source {
     struct run *run;
-    const struct run_account *account;
-    const struct fullness *fullness; /* NULL: not measured */
+    const struct run_report *report;
+    const struct utilisation *utilisation; /* NULL: not measured */
     struct page_origin origin;
     bool skips_replays; /* leaves out the pictures for which the run is repeated */
 };

@@ -3,7 +3,7 @@
 #include "viz/canvas/canvas_internal.h"
 #include "viz/canvas/theme.h"
 
-#include "sim/run/additions.h"
+#include "sim/report/additions.h"
 #include "viz/canvas/axis.h"
 
 #include <math.h>
@@ -179,7 +179,7 @@ void page_head(struct text *out, const char *title, const char *question, const 
 
 static void add_images(struct text *out) {
     struct text lines = {0};
-    FOR_ADDITIONS(it, result_additions, add_inputs) {
+    FOR_ADDITIONS(it, wording_additions, add_inputs) {
         (*it)->add_inputs(&lines, "", "\n");
     }
     if (lines.length > 0) {

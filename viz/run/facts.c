@@ -340,12 +340,12 @@ struct facts *facts_of_run(struct run *run) {
     return facts;
 }
 
-void facts_take_account(struct facts *facts, const struct run *run, const struct run_account *account) {
-    service_story_tell(run, account, (struct story_wish){.is_plain = true}, &facts->story);
-    facts->account = account;
-    facts->findings = &account->findings;
+void facts_take_report(struct facts *facts, const struct run *run, const struct run_report *report) {
+    service_story_tell(run, report, (struct story_wish){.is_plain = true}, &facts->story);
+    facts->report = report;
+    facts->findings = &report->findings;
     if (facts->marks != NULL) {
-        request_marks_describe(facts->marks, run->scenario, &account->cells);
+        request_marks_describe(facts->marks, run->scenario, &report->cells);
     }
 }
 

@@ -115,10 +115,10 @@ struct facts {
     bool was_led;                       /* there is a leadership in the whole run, though perhaps not in this excerpt */
     const struct operation *operations; /* ordered by invocation */
     uint32_t operation_count;
-    struct request_marks *marks;       /* request_marks.h; NULL: there are no requests */
-    const struct run_account *account; /* NULL: unknown */
-    const struct findings *findings;   /* its findings */
-    sim_time hangs_before;             /* an operation hangs if it was invoked before this time, and never ends */
+    struct request_marks *marks;     /* request_marks.h; NULL: there are no requests */
+    const struct run_report *report; /* NULL: unknown */
+    const struct findings *findings; /* its findings */
+    sim_time hangs_before;           /* an operation hangs if it was invoked before this time, and never ends */
     struct fact_endpoint endpoints[FACT_MOST_ENDPOINTS]; /* the most requested ones, in the design's order */
     uint32_t endpoint_count;
     uint32_t *stale; /* stale reads in stale_count equal buckets of the whole duration */
@@ -133,8 +133,8 @@ struct facts {
     const struct check_result *violation; /* the first violated check; NULL: unknown */
     struct fact_pacelc pacelc[FACT_MOST_PACELC];
     uint32_t pacelc_count;
-    struct fact_sides *sides; /* fact_sides.h; NULL: no partition split a system that clients call */
-    struct course *course;    /* only kept for its backlog, and always of the whole run; NULL: there is no backlog */
+    struct fact_sides *sides;   /* fact_sides.h; NULL: no partition split a system that clients call */
+    struct time_series *course; /* only kept for its backlog, and always of the whole run; NULL: there is no backlog */
     struct fact_message *messages; /* all types that can occur, always in the same order */
     uint32_t message_count;
     struct fan_out_figures *fan_out;  /* of a feed, in the whole run; NULL: none, or unknown */
@@ -156,10 +156,10 @@ struct facts *facts_of_preview(struct run *run);
  */
 struct facts *facts_of_prepared(const struct run *run);
 
-/* Adds the findings, and takes the figures of the lanes from the run's own table. The account must outlive the facts.
+/* Adds the findings, and takes the figures of the lanes from the run's own table. The report must outlive the facts.
  */
-struct run_account;
-void facts_take_account(struct facts *facts, const struct run *run, const struct run_account *account);
+struct run_report;
+void facts_take_report(struct facts *facts, const struct run *run, const struct run_report *report);
 /* Its story, if it has one, takes the place of the usual one. It may be NULL. */
 struct counterexample;
 void facts_take_counterexample(struct facts *facts, const struct counterexample *it);

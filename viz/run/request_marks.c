@@ -214,7 +214,7 @@ void request_marks_describe(struct request_marks *marks, const struct scenario *
     struct choice_setting *setting = memory_new(1, sizeof *setting);
     choice_setting_add(setting, scenario);
     uint32_t kept = 0;
-    for (uint32_t i = 0; i < marks->stop_count; i++) { /* a table with a twin replaces one without */
+    for (uint32_t i = 0; i < marks->stop_count; i++) { /* a table with a control run replaces one without */
         if (!marks->stops[i].is_of_table ||
             marks->stops[i].length_s >= PAUSE_S) { /* a long one stands for one of the other stops too */
             marks->stops[kept] = marks->stops[i];
@@ -285,7 +285,7 @@ static void mark_stale(const struct marking *marking, const struct history *judg
 }
 
 struct request_marks *request_marks_of_run(const struct run *run, const struct facts *facts) {
-    if (run->options.is_lean || run->scenario->workload_count == 0 || facts->operation_count == 0) {
+    if (run_is_streaming(run) || run->scenario->workload_count == 0 || facts->operation_count == 0) {
         return NULL;
     }
     struct request_marks *marks = memory_new(1, sizeof *marks);

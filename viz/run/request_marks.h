@@ -45,7 +45,7 @@ struct request_marks {
     bool knows_staleness;
 };
 
-/* `facts` needs its operations, endpoints and sides. NULL: the run has no clients, or is lean. */
+/* `facts` needs its operations, endpoints and sides. NULL: the run has no clients, or is streaming. */
 struct request_marks *request_marks_of_run(const struct run *run, const struct facts *facts);
 /* For facts without a run. They have one lane, and tell neither who waited for a fault nor which reads were stale. */
 struct request_marks *request_marks_of_operations(const struct facts *facts);

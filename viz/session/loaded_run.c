@@ -65,8 +65,8 @@ static int by_weight(const void *a, const void *b) {
 
 static void take_words(struct loaded_run *loaded) {
     uint32_t count;
-    loaded->course = table_course(loaded->run);
-    loaded->sentence = sentence_with_notes(loaded->run, loaded->facts->account, &loaded->readings, &loaded->course);
+    loaded->course = table_time_series(loaded->run);
+    loaded->sentence = sentence_with_notes(loaded->run, loaded->facts->report, &loaded->readings, &loaded->course);
     loaded->counterexample = counterexample_of(loaded->run);
     facts_take_counterexample(loaded->facts, loaded->counterexample);
     loaded->goals = goal_lines(loaded->run, &count);
@@ -139,7 +139,7 @@ bool loaded_run_has_preview(const struct scenario *scenario, sim_time until) {
 struct loaded_run *loaded_run_preview(struct scenario *scenario, const struct run_options *options, sim_time until) {
     struct loaded_run *loaded = memory_new(1, sizeof *loaded);
     struct run_options running = *options;
-    running.watches_logs = true; /* for the story */
+    running.keep |= KEEP_LOGS; /* for the story */
     struct run *run = evaluation_begin(scenario, &running, &evaluation_of_rows);
     run_stop_judging(run);
     loaded->is_preview = true;
@@ -161,7 +161,7 @@ struct loaded_run *loaded_run_preview(struct scenario *scenario, const struct ru
 static struct loaded_run *load(struct scenario *scenario, const struct run_options *options, const struct run *before,
                                const struct loaded_run **loading) {
     struct run_options running = *options;
-    running.keep_probes = true; /* the story needs probes of votes */
+    running.keep |= KEEP_STEPS; /* the story needs probes of votes */
     struct loaded_run *loaded = memory_new(1, sizeof *loaded);
     const struct evaluation_plan plan = {
         .confirms_effects = true, .find_unchanged = before != NULL ? take_run_before : NULL, .context = (void *)before};
@@ -176,14 +176,14 @@ static struct loaded_run *load(struct scenario *scenario, const struct run_optio
         return NULL;
     }
     evaluation_finish(run);
-    run_report_take(run, NULL, &loaded->account);
-    loaded->recording = watcher != NULL ? recording_end(watcher, &loaded->account) : NULL;
+    run_report_take(run, NULL, &loaded->report);
+    loaded->recording = watcher != NULL ? recording_end(watcher, &loaded->report) : NULL;
     if (result_has_reason(run->result, REASON_EFFECT_INTERRUPTED)) { /* by the user */
         loaded_run_free(loaded);
         return NULL;
     }
     loaded->facts = facts_of_run(run);
-    facts_take_account(loaded->facts, run, &loaded->account);
+    facts_take_report(loaded->facts, run, &loaded->report);
     take_words(loaded);
     world_shrink(run->world);
     add_checks(loaded, false);

@@ -35,11 +35,11 @@ struct loaded_run {
     struct recording *recording; /* of a design, or of a run with the user's own requests; otherwise NULL */
     sim_time *round_trips;       /* like those of its network, but with its single links; NULL: it has no regions */
     sim_time longest_round_trip; /* between places that it uses */
-    struct run_account account;
+    struct run_report report;
     struct facts *facts;
     struct playback *playback; /* NULL: not shown yet, or freed to make room for another run */
     struct stage_log *stage_log;
-    struct course course;
+    struct time_series course;
     struct sentence sentence; /* the headline, as on the page */
     struct goal_line *goals;  /* only the wishes */
     uint32_t goal_count;

@@ -382,7 +382,7 @@ struct recording_watcher *recording_begin(struct run *run, sim_time tail) {
     return watcher;
 }
 
-struct recording *recording_end(struct recording_watcher *watcher, const struct run_account *account) {
+struct recording *recording_end(struct recording_watcher *watcher, const struct run_report *report) {
     struct recording *recording = watcher->recording;
     for (uint32_t i = watcher->first_open; i < watcher->begun; i++) {
         if (!watcher->pursuits[i].is_closed) {
@@ -392,7 +392,7 @@ struct recording *recording_end(struct recording_watcher *watcher, const struct 
     if (!watcher->run->was_stopped) {
         sim_time *ages = judge_reads(watcher->run);
         take_answers(watcher, ages);
-        take_faults(recording, watcher->run, account != NULL ? &account->cells : NULL);
+        take_faults(recording, watcher->run, report != NULL ? &report->cells : NULL);
         recording->elections = story_of_elections(watcher->run, &recording->election_count);
         free(ages);
     }

@@ -83,7 +83,7 @@ bool recording_has_requests(const struct scenario *scenario); /* of the user, on
 struct recording_watcher;
 struct recording_watcher *recording_begin(struct run *run, sim_time tail);
 /* Frees the watcher. The run has finished its measures, unless it was stopped. `account` is NULL if it has none. */
-struct recording *recording_end(struct recording_watcher *watcher, const struct run_account *account);
+struct recording *recording_end(struct recording_watcher *watcher, const struct run_report *report);
 void recording_free(struct recording *recording);
 
 /* Fills one state for each node. */

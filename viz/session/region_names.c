@@ -11,8 +11,8 @@ void region_names_replace(struct loaded_run *loaded) {
     replace_in_phrase(loaded, &loaded->sentence.lead);
     replace_in_phrase(loaded, &loaded->sentence.rest);
     replace_in_phrase(loaded, &loaded->sentence.cause);
-    for (uint32_t i = 0; i < loaded->account.findings.count; i++) {
-        replace_in_phrase(loaded, &loaded->account.findings.items[i].detail);
+    for (uint32_t i = 0; i < loaded->report.findings.count; i++) {
+        replace_in_phrase(loaded, &loaded->report.findings.items[i].detail);
     }
     for (uint32_t i = 0; i < loaded->goal_count; i++) {
         replace_in_phrase(loaded, &loaded->goals[i].words);

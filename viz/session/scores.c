@@ -242,7 +242,7 @@ struct phrase score_cost_words(const struct loaded_run *loaded, sim_time now) {
         now < fault->period_ends ? count_stale(loaded->facts, ALL_LANES, time) : fault->stale;
     const struct phrase stale = phrase_of(", and %s of its %s were stale", phrase_share(cells_stale_share(reads)).text,
                                           loaded->facts->pages != NULL ? "pages" : "reads");
-    const struct findings *findings = &loaded->account.findings;
+    const struct findings *findings = &loaded->report.findings;
     const bool loses_writes = findings_find(findings, FINDING_WRITES_LOST) != NULL ||
                               findings_find(findings, FINDING_COPIES_DESTROYED) != NULL;
     return phrase_of("%s%s.%s", service_words(loaded, fault, time, now).text, reads.stale > 0 ? stale.text : "",

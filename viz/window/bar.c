@@ -50,7 +50,7 @@ struct phrase bar_verdict(const struct player *player, enum ink *ink) {
         const bool is_worse =
             verdict == VERDICT_VIOLATED || (verdict != VERDICT_HOLDS && worst->facts->verdict == VERDICT_HOLDS);
         worst = is_worse ? session->runs[i] : worst;
-        warnings += findings_count_warnings(&session->runs[i]->account.findings);
+        warnings += findings_count_warnings(&session->runs[i]->report.findings);
     }
     const char *verdict = fact_verdict(worst->facts, ink);
     const bool both_hold = session->run_count > 1 && worst->facts->verdict == VERDICT_HOLDS;

@@ -79,7 +79,7 @@ void columns_renew(struct player *player) {
     for (uint32_t i = 0; i < player->session->run_count; i++) {
         const struct loaded_run *loaded = player->session->runs[i];
         if (!loaded->is_preview) {
-            player->columns[i].service = choice_of_run(loaded->run, &loaded->account);
+            player->columns[i].service = choice_of_run(loaded->run, &loaded->report);
         }
         player->columns[i].fade = fade_new(player->session->runs[i]->facts->node_count);
         player->columns[i].can_send = recording_is_possible(player->session->runs[i]->scenario);
@@ -378,7 +378,7 @@ static enum below choose_below(struct stage_view view, const struct player *play
 
 /* The fault that lasts now, or else the worst. */
 static uint32_t period_now(const struct player *player, const struct choice *choice) {
-    const struct run_cells *cells = &player->loaded->account.cells;
+    const struct run_cells *cells = &player->loaded->report.cells;
     for (uint32_t i = NORMAL_PERIOD + 1; i < cells->period_count && i < choice->period_count; i++) {
         const struct interval time = cells->periods[i].time;
         if (time.from <= player_now(player) && player_now(player) < time.until && !choice_is_idle(choice, i)) {

@@ -30,7 +30,7 @@ static sim_time avoid_idleness(const struct run *run, sim_time at, struct interv
             return at;
         }
     }
-    const struct operation *slowest = course_slowest(run, period);
+    const struct operation *slowest = time_series_slowest(run, period);
     return slowest != NULL ? middle_of(slowest->invoked, slowest->completed) : at;
 }
 
@@ -53,7 +53,7 @@ sim_time ending_moment(const struct loaded_run *loaded) {
     if (fault >= 0) {
         return fault;
     }
-    const struct operation *slowest = course_slowest(loaded->run, (struct interval){active.from, load_ends});
+    const struct operation *slowest = time_series_slowest(loaded->run, (struct interval){active.from, load_ends});
     return slowest != NULL ? middle_of(slowest->invoked, slowest->completed) : middle_of(active.from, load_ends);
 }
 

@@ -61,14 +61,14 @@ static void add_target(struct canvas *canvas, struct rect rect, sim_time at) {
 
 /* A violation that the scenario expects is no finding, so violations have lines of their own. */
 static void write_findings(struct writer *writer, const struct loaded_run *loaded) {
-    if (loaded->violation_count + loaded->account.findings.count > 0) {
+    if (loaded->violation_count + loaded->report.findings.count > 0) {
         write_heading(writer, "Findings");
     }
     for (const struct violation *it = loaded->violations; it < loaded->violations + loaded->violation_count; it++) {
         const struct phrase words = phrase_of("%s: %s", it->is_expected ? "As expected" : "VIOLATED", it->words);
         add_target(writer->canvas, write_text(writer, 0, TYPE_STRONG, INK_VERMILION, words.text), it->at);
     }
-    const struct findings *findings = &loaded->account.findings;
+    const struct findings *findings = &loaded->report.findings;
     struct finding_groups groups = findings_group(&findings, 1);
     struct rect box = writer->area;
     box.height = finding_list_draw(
@@ -207,7 +207,7 @@ static void write_violated_checks(struct writer *writer, const struct run *run) 
 static void write_run(struct writer *writer, struct loaded_run *loaded, const struct choice *choice) {
     enum ink ink;
     const char *verdict = fact_verdict(loaded->facts, &ink), *why = loaded_run_why(loaded);
-    const struct phrase warnings = findings_warning_words(findings_count_warnings(&loaded->account.findings));
+    const struct phrase warnings = findings_warning_words(findings_count_warnings(&loaded->report.findings));
     write_text(writer, 0, TYPE_STRONG, ink, phrase_of("%s%s", verdict, warnings.text).text);
     write_answer(writer, loaded, why);
     write_service(writer, choice);

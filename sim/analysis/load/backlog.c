@@ -1,6 +1,5 @@
 #include "sim/analysis/load/backlog.h"
 
-#include "sim/analysis/additions.h"
 #include "sim/analysis/load/load_dial.h"
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
@@ -8,6 +7,7 @@
 #include "sim/machine/work.h"
 #include "sim/measure/messages/messages.h"
 #include "sim/measure/systems/pending_items.h"
+#include "sim/run/additions.h"
 
 #include <assert.h>
 #include <math.h>
@@ -164,7 +164,7 @@ void backlogs_look(struct backlogs *backlogs) {
     }
     backlogs->times[backlogs->looks++] = now;
     for (uint32_t table = 0; table < backlogs->counts[GAUGE_TABLE]; table++) {
-        FOR_ADDITIONS(it, account_additions, table_level) {
+        FOR_ADDITIONS(it, evidence_additions, table_level) {
             backlogs->gauges[GAUGE_TABLE][table].levels[look] = (*it)->table_level(run, table);
         }
     }
@@ -461,7 +461,7 @@ static struct backlog_growth find_shed_work(const struct backlogs *backlogs) {
 
 struct backlog_growth backlogs_find_growth(struct backlogs *backlogs, bool is_full) {
     const struct calm calm = find_calm(backlogs);
-    FOR_ADDITIONS(it, account_additions, each_message) {
+    FOR_ADDITIONS(it, evidence_additions, each_message) {
         (*it)->each_message(backlogs->run, count_published, backlogs);
     }
     count_sent(backlogs);

@@ -1,11 +1,11 @@
 #include "sim/analysis/service/causes.h"
 
-#include "sim/analysis/additions.h"
 #include "sim/analysis/faults.h"
 #include "sim/analysis/requests.h"
 #include "sim/analysis/service/received.h"
 #include "sim/base/memory.h"
 #include "sim/check/progress/majority.h"
+#include "sim/run/additions.h"
 #include "sim/run/checks/claimed.h"
 #include "sim/scenario/model_traits.h"
 
@@ -103,7 +103,7 @@ static void add_loss_at(const struct strikes *strikes, const struct fault_occurr
 }
 
 static void add_loss(const struct strikes *strikes, uint32_t system, struct period_causes *causes) {
-    FOR_ADDITIONS(it, account_additions, is_cache) {
+    FOR_ADDITIONS(it, evidence_additions, is_cache) {
         if ((*it)->is_cache(strikes->run, system)) {
             return;
         }
@@ -252,7 +252,7 @@ struct period_causes causes_find(const struct run *run, const struct choice_sett
         add_all_losses(&strikes, &causes);
     }
     causes.is_short_failover = is_short_failover(&strikes, &scenario->systems[scenario->workloads[0].target]);
-    causes.detours = run->options.is_lean ? 0 : find_detours(&strikes, setting, time);
+    causes.detours = run_is_streaming(run) ? 0 : find_detours(&strikes, setting, time);
     free((void *)strikes.items);
     return causes;
 }

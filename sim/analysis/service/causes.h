@@ -15,7 +15,7 @@ struct period_causes {
     uint32_t detours;
 };
 
-/* `time` is that of the period's faults. A lean run shows no detours. */
+/* `time` is that of the period's faults. A streaming run shows no detours. */
 struct period_causes causes_find(const struct run *run, const struct choice_setting *setting,
                                  const struct fault_periods *periods, uint32_t index, struct interval time);
 void causes_pool(struct period_causes *pooled, const struct period_causes *one); /* what any run shows */

@@ -21,7 +21,7 @@ void cell_add(struct cell *sum, const struct cell *more) {
     sum->held += more->held;
     unserved_add(&sum->unserved, more->unserved);
     sum->in_outage += more->in_outage;
-    sum->failed_in_twin += more->failed_in_twin;
+    sum->failed_in_control += more->failed_in_control;
     sum->settled_asked += more->settled_asked;
     sum->settled_failed += more->settled_failed;
 }

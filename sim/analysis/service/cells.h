@@ -46,7 +46,7 @@ struct cell {
     double held; /* the part of `waited` that a partition has held up briefly; it causes no finding */
     struct unserved_requests unserved;
     double in_outage;                     /* the part of `failed` that a long stop of all regions explains */
-    double failed_in_twin;                /* of `asked` */
+    double failed_in_control;             /* of `asked` */
     double settled_asked, settled_failed; /* those that begin in the second half of the fault, after a failover */
     double median_s, p99_s; /* INFINITY: the requests that fail or wait reach it, because they count as slowest */
     double served_mean_s, served_p99_s; /* of the other requests alone */
@@ -64,10 +64,11 @@ struct period_cells {
      * is no share of any time. */
     double all_asked, all_failed;
     struct stale_reads stale;
-    struct stale_reads stale_after; /* while the system recovers; one that is as stale in the twin counts as fresh */
-    double oldest_s;                /* age of the stalest value of all these */
-    double lost_writes;             /* only in a comparison, as `split_keys` is */
-    double split_keys;              /* that took conflicting writes on two sides; posts and sets merge instead */
+    struct stale_reads
+        stale_after;    /* while the system recovers; one that is as stale in the control run counts as fresh */
+    double oldest_s;    /* age of the stalest value of all these */
+    double lost_writes; /* only in a comparison, as `split_keys` is */
+    double split_keys;  /* that took conflicting writes on two sides; posts and sets merge instead */
     /* Stops from the start of the faults to the next period. Those of a phase are not measured. */
     struct outage stop;                  /* of any cell */
     struct outage outages[OUTAGE_KINDS]; /* of all regions */
@@ -91,7 +92,7 @@ struct failure_shares {
 struct run_cells {
     struct period_cells periods[MOST_PERIODS];
     uint32_t period_count;
-    struct failure_shares without_faults, overall; /* of the twin with its phases, and of the run */
+    struct failure_shares without_faults, overall; /* of the control run with its phases, and of the run */
     struct fan_out_figures fan_out;                /* of a feed, in normal operation */
     /* Further figures of normal operation, only in a comparison. */
     struct normal_reads normal_reads;

@@ -16,7 +16,7 @@ static bool is_within(struct interval time, sim_time at) {
 }
 
 static bool is_blamed(const struct noted_request *request, const struct period_times *times) {
-    if (request->is_like_twin && !request->has_waited) {
+    if (request->is_like_control && !request->has_waited) {
         return false;
     }
     if (times->next > 0 && request->invoked >= times->during.until && request->completed >= times->next) {
@@ -42,7 +42,7 @@ static void count_request(const struct noted_request *request, const struct peri
     const double settled =
         amount_in(request, (struct interval){during.from + (during.until - during.from) / 2, during.until});
     double amount = amount_in(request, during);
-    if (request->is_closed && request->has_failed && !request->is_like_twin) {
+    if (request->is_closed && request->has_failed && !request->is_like_control) {
         amount = amount_in(request, (struct interval){during.from, times->blamed.until});
     } else if (!request->is_closed && fails && is_blamed(request, times)) {
         amount = request->weight;
@@ -50,7 +50,7 @@ static void count_request(const struct noted_request *request, const struct peri
     cell->asked += amount;
     cell->settled_asked += settled;
     if (request->due == SIM_NEVER) {
-        cell->failed_in_twin += amount;
+        cell->failed_in_control += amount;
     }
     if (fails) {
         cell->failed += amount;
@@ -148,7 +148,7 @@ static void assert_sums(const struct cell *cell) {
     assert(cell->waited <= cell->failed);
     assert(cell->in_outage <= cell->failed);
     assert(cell->failed <= cell->asked);
-    assert(cell->failed_in_twin <= cell->asked);
+    assert(cell->failed_in_control <= cell->asked);
     assert(cell->settled_failed <= cell->settled_asked);
     assert(!(cell->median_s > cell->p99_s));
 }

@@ -6,7 +6,7 @@
 #include "sim/analysis/service/requests.h"
 
 /* A cell has the requests that begin in `during`. It also has those that begin in `blamed` and fail, unless they fail
- * in the twin too: they were in flight at the start, or the system had not recovered yet. */
+ * in the control run too: they were in flight at the start, or the system had not recovered yet. */
 struct period_times {
     struct interval during, blamed;
     sim_time next;    /* a later request that is in flight at this time belongs to the next fault; 0: there is none */

@@ -161,10 +161,10 @@ void faults_measure(const struct fault_comparison *comparison, const struct faul
             intervals_add(&faults, time.from, time.until);
         }
     }
-    pairs_compare(comparison->requests, comparison->has_twin ? comparison->normal : NULL, &periods[NORMAL_PERIOD]);
+    pairs_compare(comparison->requests, comparison->has_control ? comparison->normal : NULL, &periods[NORMAL_PERIOD]);
     stops_find(comparison->requests, &faults, &measuring.stops);
     waits_mark(comparison->requests, &measuring.stops, &faults, &comparison->cuts);
-    usual_service_measure(comparison->normal, comparison->has_twin, &measuring.usual);
+    usual_service_measure(comparison->normal, comparison->has_control, &measuring.usual);
     for (uint32_t i = 0; i < count; i++) {
         if (times[i].count > 0) {
             measure_period(&measuring, &times[i], &periods[1 + i]);

@@ -15,8 +15,8 @@ struct fault_times {
 
 struct fault_comparison {
     struct run_requests *requests;     /* they get the marks of pairs.h, stops.h and waits.h */
-    const struct run_requests *normal; /* those of the twin, or else those before the first fault */
-    bool has_twin;
+    const struct run_requests *normal; /* those of the control run, or else those before the first fault */
+    bool has_control;
     sim_time warmup, progress_limit;
     struct intervals cuts; /* the times of the partitions that heal */
     struct long_boot *boots;

@@ -3,14 +3,14 @@
 #include <math.h>
 
 /* The request of `twin` that begins at this time; NULL: none. `next` is where the search begins, and moves on. */
-static const struct noted_request *take_pair(const struct request_list *twin, sim_time invoked, uint32_t *next) {
-    while (*next < twin->count && twin->items[*next].invoked < invoked) {
+static const struct noted_request *take_pair(const struct request_list *control, sim_time invoked, uint32_t *next) {
+    while (*next < control->count && control->items[*next].invoked < invoked) {
         ++*next;
     }
-    if (*next == twin->count || twin->items[*next].invoked != invoked) {
+    if (*next == control->count || control->items[*next].invoked != invoked) {
         return NULL;
     }
-    return &twin->items[(*next)++];
+    return &control->items[(*next)++];
 }
 
 static sim_time due_without_pair(const struct noted_request *request, const struct cell *normal) {
@@ -20,40 +20,42 @@ static sim_time due_without_pair(const struct noted_request *request, const stru
     return normal->failed > 0 ? SIM_NEVER : request->invoked;
 }
 
-static void compare_outcomes(struct request_list *list, const struct request_list *twin, const struct cell *normal) {
+static void compare_outcomes(struct request_list *list, const struct request_list *control, const struct cell *normal) {
     uint32_t next = 0;
     for (struct noted_request *it = list->items; it < list->items + list->count; it++) {
-        const struct noted_request *pair = take_pair(twin, it->invoked, &next);
+        const struct noted_request *pair = take_pair(control, it->invoked, &next);
         if (pair == NULL) {
             it->due = due_without_pair(it, normal);
         } else if (pair->has_failed || pair->is_open) {
             it->due = SIM_NEVER;
-            it->is_like_twin = pair->has_failed || !it->has_failed;
+            it->is_like_control = pair->has_failed || !it->has_failed;
         } else {
             it->due = pair->completed;
-            it->is_like_twin = !it->has_failed && it->completed <= pair->completed;
+            it->is_like_control = !it->has_failed && it->completed <= pair->completed;
         }
     }
 }
 
-static void compare_ages(struct request_list *list, const struct request_list *twin) {
+static void compare_ages(struct request_list *list, const struct request_list *control) {
     uint32_t next = 0;
     for (struct noted_request *it = list->items; it < list->items + list->count; it++) {
-        const struct noted_request *pair = take_pair(twin, it->invoked, &next);
-        it->is_like_twin = pair != NULL && pair->is_stale && it->age <= pair->age;
+        const struct noted_request *pair = take_pair(control, it->invoked, &next);
+        it->is_like_control = pair != NULL && pair->is_stale && it->age <= pair->age;
     }
 }
 
-void pairs_compare(struct run_requests *requests, const struct run_requests *twin, const struct period_cells *normal) {
+void pairs_compare(struct run_requests *requests, const struct run_requests *control,
+                   const struct period_cells *normal) {
     static const struct run_requests none = {.others.count = 0};
-    if (twin == NULL) {
-        twin = &none;
+    if (control == NULL) {
+        control = &none;
     }
     for (uint32_t region = 0; region < CHOICE_MOST_REGIONS; region++) {
         for (int access = 0; access < ACCESS_COUNT; access++) {
-            compare_outcomes(&requests->of[region][access], &twin->of[region][access], &normal->cells[region][access]);
+            compare_outcomes(&requests->of[region][access], &control->of[region][access],
+                             &normal->cells[region][access]);
         }
-        compare_ages(&requests->judged[region], &twin->judged[region]);
+        compare_ages(&requests->judged[region], &control->judged[region]);
     }
-    compare_outcomes(&requests->others, &twin->others, &normal->others);
+    compare_outcomes(&requests->others, &control->others, &normal->others);
 }

@@ -38,7 +38,7 @@ static inline bool is_suspect(const struct noted_request *request, const struct 
     if (test->limit == SIM_NEVER) {
         return request->is_stalled || (request->has_waited && !request->is_held);
     }
-    if (request->is_like_twin) {
+    if (request->is_like_control) {
         return false;
     }
     if (test->symptom == SYMPTOM_STALE) {
@@ -121,7 +121,7 @@ static bool apply_test(const struct request_list *whole, const struct request_li
     if (!has_suspect(&list, test, after)) {
         return false;
     }
-    /* A load that changes over time may make the twin worse in just this time. */
+    /* A load that changes over time may make the control run worse in just this time. */
     const double usual = fmax(test->usual, suspect_share(normal, test, after));
     struct stretch last = {0}, rest;
     for (struct stretch next; (next = find_stretch(&list, last.end, test, after, usual, &rest)).suspects > 0;) {
@@ -171,15 +171,15 @@ struct recovery recovery_measure(const struct run_requests *requests, const stru
 /* ---- What is usual ---- */
 
 /* A part of a run is only a sample of what is usual, and may have missed a few suspects. */
-static struct recovery_test new_test(const struct request_list *normal, bool is_twin, struct recovery_test test) {
+static struct recovery_test new_test(const struct request_list *normal, bool is_control, struct recovery_test test) {
     test.usual = suspect_share(normal, &test, (struct interval){0, SIM_NEVER});
-    if (!is_twin && !test.is_strict && normal->count > 0) {
+    if (!is_control && !test.is_strict && normal->count > 0) {
         test.usual = fmin(test.usual + (double)FEW / normal->count, 1);
     }
     return test;
 }
 
-static void add_cell_tests(const struct request_list *normal, bool is_twin, bool never_fails,
+static void add_cell_tests(const struct request_list *normal, bool is_control, bool never_fails,
                            struct recovery_test *tests) {
     static const uint32_t permilles[] = {500, 990};
     int64_t *times = memory_new(normal->count, sizeof *times);
@@ -190,14 +190,14 @@ static void add_cell_tests(const struct request_list *normal, bool is_twin, bool
         }
     }
     sort_integers(times, count);
-    *tests++ = new_test(normal, is_twin, (struct recovery_test){.symptom = SYMPTOM_FAILS, .is_strict = never_fails});
+    *tests++ = new_test(normal, is_control, (struct recovery_test){.symptom = SYMPTOM_FAILS, .is_strict = never_fails});
     *tests++ = (struct recovery_test){.symptom = SYMPTOM_SLOW, .limit = SIM_NEVER, .is_strict = true};
     for (size_t i = 0; i < sizeof permilles / sizeof permilles[0]; i++) {
         sim_time limit = SIM_NEVER;
         if (count > 0) {
             limit = (sim_time)(CLEARLY_SLOWER * (double)times[quantile_rank(count, permilles[i]) - 1]) + LEAST_SLOWER;
         }
-        *tests++ = new_test(normal, is_twin, (struct recovery_test){.symptom = SYMPTOM_SLOW, .limit = limit});
+        *tests++ = new_test(normal, is_control, (struct recovery_test){.symptom = SYMPTOM_SLOW, .limit = limit});
     }
     free(times);
 }
@@ -215,18 +215,18 @@ static sim_time find_oldest(const struct run_requests *normal) {
     return oldest;
 }
 
-void usual_service_measure(const struct run_requests *normal, bool is_twin, struct usual_service *usual) {
+void usual_service_measure(const struct run_requests *normal, bool is_control, struct usual_service *usual) {
     const sim_time oldest = find_oldest(normal);
     const struct recovery_test stale = {.symptom = SYMPTOM_STALE, .limit = -1};
     const struct recovery_test older = {
-        .symptom = SYMPTOM_STALE, .limit = oldest < 0 && is_twin ? -1 : oldest + OLDER, .is_strict = true};
+        .symptom = SYMPTOM_STALE, .limit = oldest < 0 && is_control ? -1 : oldest + OLDER, .is_strict = true};
     const bool never_fails = requests_count_failed(normal, (struct interval){0, SIM_NEVER}) == 0;
     usual->requests = normal;
     for (uint32_t region = 0; region < CHOICE_MOST_REGIONS; region++) {
-        usual->of_reads[region][0] = new_test(&normal->judged[region], is_twin, stale);
-        usual->of_reads[region][1] = new_test(&normal->judged[region], is_twin, older);
+        usual->of_reads[region][0] = new_test(&normal->judged[region], is_control, stale);
+        usual->of_reads[region][1] = new_test(&normal->judged[region], is_control, older);
         for (int access = 0; access < ACCESS_COUNT; access++) {
-            add_cell_tests(&normal->of[region][access], is_twin, never_fails, usual->of_cell[region][access]);
+            add_cell_tests(&normal->of[region][access], is_control, never_fails, usual->of_cell[region][access]);
         }
     }
 }

@@ -23,8 +23,8 @@ struct usual_service {
     struct recovery_test of_cell[CHOICE_MOST_REGIONS][ACCESS_COUNT][CELL_TESTS];
     struct recovery_test of_reads[CHOICE_MOST_REGIONS][READ_TESTS];
 };
-/* `normal` must outlive the result. `is_twin`: it has the same requests as the run, and not just some time of it. */
-void usual_service_measure(const struct run_requests *normal, bool is_twin, struct usual_service *usual);
+/* `normal` must outlive the result. `is_control`: it has the same requests as the run, and not just some time of it. */
+void usual_service_measure(const struct run_requests *normal, bool is_control, struct usual_service *usual);
 
 struct recovery {
     sim_time until;         /* just after the last abnormal request began; the end of `after` if it does not recover */

@@ -14,7 +14,7 @@
 
 #define USUAL_PATIENCE SIM_SECOND /* of a client whose attempts have no timeout */
 
-enum { MOST_ENTRIES = 1 << 15 }; /* of a list in a lean run */
+enum { MOST_ENTRIES = 1 << 15 }; /* of a list in a streaming run */
 
 struct request_collector {
     const struct run *run;
@@ -162,7 +162,7 @@ static struct request_list *list_for(struct request_collector *collector, const 
     return is_other(operation->kind) ? &requests->others : &requests->of[column][access_of(operation->kind)];
 }
 
-/* For a lean run. */
+/* For a streaming run. */
 static void take_operation(void *context, const struct operation *operation, bool is_fresh) {
     struct request_collector *collector = context;
     const uint32_t column = column_of(collector, operation);
@@ -263,7 +263,7 @@ struct request_collector *requests_begin(const struct run *run, const struct cho
         collector->columns[i] = choice_region_index(setting, run->scenario, region);
         collector->foreign_columns[i] = choice_foreign_index(setting, run->scenario, region);
     }
-    if (run->options.is_lean) {
+    if (run_is_streaming(run)) {
         measures_give_operations(run->measures, (struct operation_taker){take_operation, collector});
     }
     return collector;
@@ -271,10 +271,10 @@ struct request_collector *requests_begin(const struct run *run, const struct cho
 
 void requests_end(struct request_collector *collector, struct run_requests *requests) {
     const struct run *run = collector->run;
-    if (!run->options.is_lean) {
+    if (!run_is_streaming(run)) {
         take_history(collector);
     }
-    if (!run->options.is_lean && load_judged(run->load) == load_history(run->load)) {
+    if (!run_is_streaming(run) && load_judged(run->load) == load_history(run->load)) {
         copy_judged_reads(collector);
     } else {
         take_judged_reads(collector);

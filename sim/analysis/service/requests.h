@@ -1,8 +1,8 @@
 /* The requests of a run, with what the table of service needs to know about each. They are on the C heap, so they
  * outlive the run.
  *
- * A lean run may have any number of requests, so its lists are thinned: one entry then stands for all neighbours with
- * the same outcome. Counts stay exact, and times become a sample of at least 16,000 requests for each list. */
+ * A streaming run may have any number of requests, so its lists are thinned: one entry then stands for all neighbours
+ * with the same outcome. Counts stay exact, and times become a sample of at least 16,000 requests for each list. */
 #ifndef SIM_ANALYSIS_SERVICE_REQUESTS_H
 #define SIM_ANALYSIS_SERVICE_REQUESTS_H
 
@@ -18,14 +18,14 @@ struct noted_request {
     uint32_t number;    /* of requests that the list got before it */
     uint32_t count;     /* requests of the history that it stands for: 1, unless the list is thinned */
     uint32_t weight;    /* the same, with those that a history of a feed leaves out */
-    uint32_t operation; /* its index in the history, or in that of the judged reads; 0 in a lean run */
-    sim_time due;       /* pairs.h sets when it succeeds in the twin; SIM_NEVER: it does not */
+    uint32_t operation; /* its index in the history, or in that of the judged reads; 0 in a streaming run */
+    sim_time due;       /* pairs.h sets when it succeeds in the control run; SIM_NEVER: it does not */
     /* With single bits, a request fills one line of the cache. */
     bool is_closed : 1, has_failed : 1;
     bool is_open : 1, hangs : 1; /* it has not ended with the run; it has waited too long to be left out of the cells */
     bool has_timed_out : 1;      /* it took longer than its client waits for one attempt */
     bool is_stale : 1;
-    bool is_like_twin : 1; /* pairs.h: it is no later, and no staler, than the same request in the twin */
+    bool is_like_control : 1; /* pairs.h: it is no later, and no staler, than the same request in the control run */
 
     /* stops.h and waits.h set these. */
     bool is_stalled : 1;   /* it is in flight during a stop of OUTAGE_S, and does not fail */
@@ -55,7 +55,7 @@ static inline bool request_is_counted(const struct noted_request *request) {
     return !request->is_open || request->hangs;
 }
 
-/* Whether it fails, or succeeds later than in the twin. It needs the marks of pairs.h. */
+/* Whether it fails, or succeeds later than in the control run. It needs the marks of pairs.h. */
 static inline bool request_is_overdue(const struct noted_request *request) {
     return request->due != SIM_NEVER && (request->has_failed || request->completed > request->due);
 }

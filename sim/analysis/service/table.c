@@ -22,8 +22,9 @@ struct table_measuring {
     const struct choice_setting *setting;
     struct fault_periods periods;
     struct request_collector *collector;
-    struct run_requests normal, own; /* those of the twin, or else those before the first fault; those of the run */
-    bool has_twin, is_compared;
+    struct run_requests normal,
+        own; /* those of the control run, or else those before the first fault; those of the run */
+    bool has_control, is_compared;
     struct damage damage[MOST_PERIODS]; /* at the end of each period */
     struct run_cells *cells;
 };
@@ -113,7 +114,7 @@ static void add_compared_figures(const struct run *run, struct interval time, st
 
 static struct failure_shares count_failures(const struct run *run, const struct run_requests *requests,
                                             sim_time until) {
-    return normal_count_failures(requests, normal_time(run, until), course_started(run));
+    return normal_count_failures(requests, normal_time(run, until), time_series_started(run));
 }
 
 /* `run` had no fault before `until`. */
@@ -180,7 +181,7 @@ static void measure_faults(const struct run *run, struct table_measuring *measur
     const struct fault_periods *plan = &measuring->periods;
     struct fault_comparison comparison = {&measuring->own,
                                           &measuring->normal,
-                                          measuring->has_twin,
+                                          measuring->has_control,
                                           run->scenario->warmup,
                                           run_progress_limit(run->scenario),
                                           find_cuts(run),
@@ -235,11 +236,12 @@ struct table_measuring *table_begin(const struct run *run, const struct choice_s
     return measuring;
 }
 
-void table_take_twin(struct table_measuring *measuring, const struct run *twin, struct request_collector *collector) {
-    assert(!measuring->has_twin);
+void table_take_control(struct table_measuring *measuring, const struct run *control,
+                        struct request_collector *collector) {
+    assert(!measuring->has_control);
     requests_end(collector, &measuring->normal);
-    measuring->has_twin = true;
-    measure_normal(twin, &measuring->normal, twin->ended, measuring);
+    measuring->has_control = true;
+    measure_normal(control, &measuring->normal, control->ended, measuring);
 }
 
 struct request_collector *table_give_collector(struct table_measuring *measuring) {
@@ -248,13 +250,13 @@ struct request_collector *table_give_collector(struct table_measuring *measuring
     return collector;
 }
 
-void table_carry_twin(struct table_measuring *measuring, struct parcel *parcel) {
-    assert(!measuring->is_compared && measuring->has_twin == (parcel->out != NULL));
+void table_carry_control(struct table_measuring *measuring, struct parcel *parcel) {
+    assert(!measuring->is_compared && measuring->has_control == (parcel->out != NULL));
     const struct failure_shares own = measuring->cells->overall;
     parcel_carry(parcel, measuring->cells, sizeof *measuring->cells);
     measuring->cells->overall = own;
     requests_carry(&measuring->normal, parcel);
-    measuring->has_twin = true;
+    measuring->has_control = true;
 }
 
 void table_take_damage(struct table_measuring *measuring, const struct run *run, uint32_t period) {
@@ -262,7 +264,7 @@ void table_take_damage(struct table_measuring *measuring, const struct run *run,
     measuring->damage[period] = find_damage(run);
 }
 
-static void measure_without_twin(const struct run *run, struct table_measuring *measuring) {
+static void measure_without_control(const struct run *run, struct table_measuring *measuring) {
     struct intervals before = {0};
     const sim_time until = earlier(measuring->periods.items[0].from, run->ended);
     intervals_add(&before, 0, until);
@@ -310,8 +312,8 @@ void table_end(struct table_measuring *measuring, const struct run *run, struct 
     if (count == 0) {
         measure_normal(run, &measuring->own, run->ended, measuring);
     } else {
-        if (!measuring->has_twin) {
-            measure_without_twin(run, measuring);
+        if (!measuring->has_control) {
+            measure_without_control(run, measuring);
         }
         measure_faults(run, measuring);
     }
@@ -337,15 +339,15 @@ void table_abandon(struct table_measuring *measuring) {
 
 void cells_of_finished(const struct run *run, const struct choice_setting *setting, struct run_cells *cells,
                        struct run_requests *requests) {
-    assert(!run->options.is_lean);
+    assert(!run_is_streaming(run));
     struct table_measuring *measuring = table_begin(run, setting, false, cells);
     table_take_run(measuring, run);
     table_end(measuring, run, requests);
 }
 
-struct course table_course(const struct run *run) {
-    if (run->options.is_lean || run->scenario->workload_count == 0 || run->scenario->fault_count == 0) {
-        return course_of(run, NULL);
+struct time_series table_time_series(const struct run *run) {
+    if (run_is_streaming(run) || run->scenario->workload_count == 0 || run->scenario->fault_count == 0) {
+        return time_series_of(run, NULL);
     }
     struct choice_setting *setting = memory_new(1, sizeof *setting);
     struct run_cells *cells = memory_new(1, sizeof *cells);
@@ -359,10 +361,10 @@ struct course table_course(const struct run *run) {
             has_waited[list->items[k].operation] = list->items[k].has_waited;
         }
     }
-    const struct course course = course_of(run, has_waited);
+    const struct time_series series = time_series_of(run, has_waited);
     requests_free(&requests);
     free(has_waited);
     free(cells);
     free(setting);
-    return course;
+    return series;
 }

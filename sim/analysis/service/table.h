@@ -1,11 +1,11 @@
-/* Fills in the table of service (cells.h) from a run and its twin. */
+/* Fills in the table of service (cells.h) from a run and its control run. */
 #ifndef SIM_ANALYSIS_SERVICE_TABLE_H
 #define SIM_ANALYSIS_SERVICE_TABLE_H
 
 #include "sim/analysis/service/cells.h"
 #include "sim/analysis/service/requests.h"
 
-struct course;
+struct time_series;
 
 /* Call it for a prepared run. With `is_compared`, the table gets the further figures of a comparison. */
 struct table_measuring;
@@ -13,15 +13,16 @@ struct table_measuring *table_begin(const struct run *run, const struct choice_s
                                     struct run_cells *cells);
 
 /* `twin` has ended, and `collector` has watched it. This frees the collector. */
-void table_take_twin(struct table_measuring *measuring, const struct run *twin, struct request_collector *collector);
-/* In a copy of the process, the run itself can become the twin. The first is for that copy. The second carries what
- * table_take_twin has got there to the original, after its table_take_run. */
+void table_take_control(struct table_measuring *measuring, const struct run *control,
+                        struct request_collector *collector);
+/* In a copy of the process, the run itself can become the control run. The first is for that copy. The second carries
+ * what table_take_control has got there to the original, after its table_take_run. */
 struct request_collector *table_give_collector(struct table_measuring *measuring);
-void table_carry_twin(struct table_measuring *measuring, struct parcel *parcel);
+void table_carry_control(struct table_measuring *measuring, struct parcel *parcel);
 /* Only the end of a run shows which writes are lost. `run` is a copy that has ended after this period of faults. */
 void table_take_damage(struct table_measuring *measuring, const struct run *run, uint32_t period);
 
-/* Call it after the run's conclusion. It sets `overall` of the cells. The twin may still follow. */
+/* Call it after the run's conclusion. It sets `overall` of the cells. The control run may still follow. */
 void table_take_run(struct table_measuring *measuring, const struct run *run);
 /* After that: the requests that begin and end before the first fault. */
 struct calm_start {
@@ -35,9 +36,9 @@ struct calm_start table_calm_start(const struct table_measuring *measuring, cons
 void table_end(struct table_measuring *measuring, const struct run *run, struct run_requests *kept);
 void table_abandon(struct table_measuring *measuring); /* in place of table_take_run and table_end */
 
-/* The cells of a finished run that is not lean, without a twin. `requests` is as `kept` above. */
+/* The cells of a finished run that is not streaming, without a control run. `requests` is as `kept` above. */
 void cells_of_finished(const struct run *run, const struct choice_setting *setting, struct run_cells *cells,
                        struct run_requests *requests);
-struct course table_course(const struct run *run); /* with the waits of those cells */
+struct time_series table_time_series(const struct run *run); /* with the waits of those cells */
 
 #endif

@@ -22,7 +22,7 @@ static void mark_stalled(const struct request_list *whole, const struct interval
 static void mark_blocked(const struct request_list *whole, struct interval fault) {
     const struct request_list list = request_list_around(whole, fault);
     for (struct noted_request *it = list.items; it < list.items + list.count; it++) {
-        const bool is_blocked = it->is_closed && it->has_timed_out && !it->is_like_twin && !it->has_failed;
+        const bool is_blocked = it->is_closed && it->has_timed_out && !it->is_like_control && !it->has_failed;
         it->has_waited |= is_blocked && it->completed > fault.from;
     }
 }

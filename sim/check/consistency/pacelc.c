@@ -318,3 +318,7 @@ bool pacelc_has_label(const struct pacelc_verdict *verdict, const char *wanted, 
                 verdict->partition == PACELC_PARTITION_UNDECIDED);
     return is_partition && is_else;
 }
+
+struct pacelc_label_parts pacelc_label_parts(const char *label) {
+    return (struct pacelc_label_parts){strchr(label, '/') != nullptr, strstr(label, "EC") != nullptr};
+}

@@ -86,6 +86,12 @@ const char *pacelc_else_name(enum pacelc_else label);           /* "L", "C", "un
 
 /* True if a scenario may expect the label: "PA/EL", "PC", "EL", "P-/E?", ... */
 bool pacelc_is_label(const char *text);
+/* What a valid label states. */
+struct pacelc_label_parts {
+    bool has_both;           /* "PC/EC", and not only one half */
+    bool is_consistent_else; /* "EC" */
+};
+struct pacelc_label_parts pacelc_label_parts(const char *label);
 /* True if the verdict has the label `wanted`, which may be just one half of a label. Sets `*is_open` if it does not,
  * and a wanted half is undecided. */
 bool pacelc_has_label(const struct pacelc_verdict *verdict, const char *wanted, bool *is_open);

@@ -14,6 +14,7 @@
 #include "sim/measure/direction.h"
 #include "sim/measure/metric.h"
 #include "sim/measure/systems/counted.h"
+#include "sim/run/words/phrase.h"
 #include "sim/scenario/explain/model_groups.h"
 #include "sim/scenario/explain/regions.h"
 #include "sim/scenario/explain/settings.h"
@@ -211,7 +212,7 @@ static bool explain_wait(const struct description *to, const char *name) {
         text_add(to->out, "\n");
     }
     for (int part = 0; part < PART_COUNT; part++) {
-        bool is_old_name = strncmp(name, "for a ", 6) == 0 && strcmp(name + 6, part_names[part]) == 0;
+        const bool is_old_name = text_is_same(name, phrase_of("for a %s", part_names[part]).text);
         if (is_all || is_old_name || strcmp(name, part_phrases[part]) == 0) {
             describe_term(to, part_phrases[part], part_meanings[part]);
             is_known = true;

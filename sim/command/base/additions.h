@@ -48,7 +48,7 @@ enum moment_kind {
     MOMENT_SCENARIO,     /* `name`: the path of the command's only scenario, which is valid */
     MOMENT_TWICE_BEGINS, /* two copies of a run advance in turns, for --check-determinism */
     MOMENT_TWICE_ENDS,
-    MOMENT_RUN_BEGINS, /* the one that `run` reports, without its twin */
+    MOMENT_RUN_BEGINS, /* the one that `run` reports, without its control run */
     MOMENT_RUN_ENDS,
     MOMENT_RUN_SAVED,       /* `run`, `to`, and `name`: the folder of --out */
     MOMENT_STATE_SAVED,     /* the same for a run that --at has stopped */

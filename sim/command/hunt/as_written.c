@@ -41,12 +41,12 @@ static bool is_judged(const struct order *order, const struct run *run, const st
 static int run_as_written(void *context, uint64_t task, struct text *out) {
     (void)task;
     const struct order *order = context;
-    struct run_account *account = memory_new(1, sizeof *account);
+    struct run_report *report = memory_new(1, sizeof *report);
     trial_watch();
-    struct run *run = evaluate(order->scenario, &(struct run_options){.is_lean = true}, NULL);
-    run_report_take(run, NULL, account);
-    for (uint32_t i = 0; i < findings_count(&account->findings, FINDING_FAILURE); i++) {
-        struct run_finding finding = account->findings.items[i];
+    struct run *run = evaluate(order->scenario, &(struct run_options){.keep = KEEP_ONLY_METRICS}, NULL);
+    run_report_take(run, NULL, report);
+    for (uint32_t i = 0; i < findings_count(&report->findings, FINDING_FAILURE); i++) {
+        struct run_finding finding = report->findings.items[i];
         if (phrase_ends_with(finding.detail.text, ".")) {
             finding.detail.text[strlen(finding.detail.text) - 1] = '\0';
         }
@@ -59,7 +59,7 @@ static int run_as_written(void *context, uint64_t task, struct text *out) {
         text_add_bytes(out, (const char *)&finding, sizeof finding);
     }
     run_free(run);
-    free(account);
+    free(report);
     return 0;
 }
 

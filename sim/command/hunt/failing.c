@@ -186,9 +186,8 @@ void failing_tell_story(const char *path, const char *told) {
     struct text errors = {0};
     struct scenario *scenario = scenario_read(path, &reading, &errors);
     if (scenario != NULL) {
-        struct run_options options = {.skips_claims = true,
-                                      .keep_probes = true,
-                                      .keep_samples = true,
+        struct run_options options = {.keep = KEEP_STEPS | KEEP_SAMPLES,
+                                      .checks = CHECKS_NO_CLAIMS,
                                       .stop_at_violation = true,
                                       .catches_assertions = true};
         struct report_style style = {.colour = wants_colour(stdout)};

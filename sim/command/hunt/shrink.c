@@ -101,7 +101,7 @@ static void print_result(const struct scenario *scenario, const struct invocatio
         print_late(path);
     }
     command_print(stdout, "\nrun it: ", "run", path);
-    if (!is_stopped && strncmp(result->fingerprint.text, "expected ", 9) == 0) { /* no check broke */
+    if (!is_stopped && fingerprint_is_of_expectation(&result->fingerprint)) { /* no check broke */
         why_settings_suggest(scenario, scenario->path, line);
     }
 }

@@ -5,6 +5,7 @@
 #include "sim/command/base/terminal/table.h"
 #include "sim/format/json_write.h"
 #include "sim/measure/metric.h"
+#include "sim/measure/metric_name.h"
 #include "sim/report/expectation.h"
 #include "sim/report/reasons.h"
 #include "sim/report/summary/summary.h"
@@ -17,19 +18,16 @@ enum { MOST_STORY = 8, SENTENCE = 256 };
 
 /* ---- Keeping ---- */
 
-static bool ends_with(const char *text, const char *end) {
-    size_t length = strlen(text), end_length = strlen(end);
-    return length >= end_length && strcmp(text + length - end_length, end) == 0;
-}
-
 /*
  * Selects the usual metrics and the metrics of each kind of operation. Metrics for the sides of a partition have their
  * own windows.
  */
 static bool is_shown(const char *metric) {
-    bool is_of_side = strncmp(metric, "majority.", 9) == 0 || strncmp(metric, "minority.", 9) == 0;
+    const bool is_of_side =
+        !metric_has_owner(metric) && (metric_name_of(metric).first & (METRIC_MAJORITY | METRIC_MINORITY)) != 0;
     return metric_is_usual(metric) ||
-           (!is_of_side && (ends_with(metric, ".latency.p99") || ends_with(metric, ".availability")));
+           (!is_of_side && ((metric_is_latency_of_kind(metric) && metric_name_of(metric).last == METRIC_P99) ||
+                            metric_is_availability_of_kind(metric)));
 }
 
 static void take_metrics(struct future *future, const struct run *run) {

@@ -24,6 +24,7 @@
 #include "sim/judge/pacelc.h"
 #include "sim/machine/inspect/own_invariants.h"
 #include "sim/measure/evidence.h"
+#include "sim/report/additions.h"
 #include "sim/report/answer.h"
 #include "sim/report/check_scope.h"
 #include "sim/report/expectation.h"
@@ -32,7 +33,6 @@
 #include "sim/report/pacelc_words.h"
 #include "sim/report/reasons.h"
 #include "sim/report/story/service_story.h"
-#include "sim/run/additions.h"
 #include "sim/run/words/names.h"
 #include "sim/run/words/phrase.h"
 #include "sim/scenario/designs.h"
@@ -130,7 +130,7 @@ static void report_events(const struct run *run, const struct report_style *styl
     if (violation != NULL) {
         *story = violation->story;
     } else {
-        service_story_tell(run, style->account, (struct story_wish){.decided_at = style->decided_at}, story);
+        service_story_tell(run, style->report, (struct story_wish){.decided_at = style->decided_at}, story);
     }
     free(violation);
     if (!style->is_whole && style->decided_at == 0 && !has_violation(run)) {
@@ -600,8 +600,10 @@ void report_checks(const struct run *run, const struct report_style *style, FILE
         fprintf(to, "  %s  ", report_verdict(VERDICT_INCONCLUSIVE, style->colour));
         report_wrapped(to, lack, 16, 16);
     }
-    if (style->luck != NULL && !style->luck->has_failed && luck_words(style->luck).text[0] != '\0') {
-        fprintf(to, "  %s  %s\n", report_verdict(VERDICT_HOLDS, style->colour), luck_words(style->luck).text);
+    if (style->sensitivity != NULL && !style->sensitivity->has_failed &&
+        seed_sensitivity_words(style->sensitivity).text[0] != '\0') {
+        fprintf(to, "  %s  %s\n", report_verdict(VERDICT_HOLDS, style->colour),
+                seed_sensitivity_words(style->sensitivity).text);
     }
 }
 
@@ -676,10 +678,11 @@ static void print_forgotten(const struct run *run, FILE *to) {
 }
 
 void report_run(struct run *run, const struct report_style *style, FILE *to) {
-    struct choice *choice = choice_of_run(run, style->account);
-    if (style->luck != NULL && style->luck->has_failed) {
-        fprintf(to, "%s. This is the report of\n  %s%s\n\n", phrase_capital(luck_words(style->luck).text, NULL).text,
-                program_folder(), style->replay);
+    struct choice *choice = choice_of_run(run, style->report);
+    if (style->sensitivity != NULL && style->sensitivity->has_failed) {
+        fprintf(to, "%s. This is the report of\n  %s%s\n\n",
+                phrase_capital(seed_sensitivity_words(style->sensitivity).text, NULL).text, program_folder(),
+                style->replay);
     }
     print_title(run, style, to);
     report_summary(run, choice, style, to);
@@ -702,7 +705,7 @@ void report_run(struct run *run, const struct report_style *style, FILE *to) {
     report_steps(run, style, to);
     print_forgotten(run, to);
     report_guesses(run->scenario, to);
-    report_run_findings(&style->account->findings, style->is_whole, to);
+    report_run_findings(&style->report->findings, style->is_whole, to);
     report_assumptions(choice, style->is_whole, to);
     report_translations(run->scenario, "  note: ", true, to);
     choice_free(choice);

@@ -7,20 +7,20 @@
 
 #include <stdio.h>
 
-struct run_account;
+struct run_report;
 struct findings;
-struct luck;
+struct seed_sensitivity;
 
 struct report_style {
     bool colour;
     double wall_s;
     const char *replay;
-    const struct fullness *fullness;   /* NULL: not measured */
-    const struct run_account *account; /* for report_run */
-    const struct luck *luck;           /* the other seeds that were tried; may be NULL */
-    bool is_whole;                     /* prints all tables, not only the most important ones */
-    const struct run *unchanged;       /* the same run without the changes of --set; NULL: not compared */
-    const struct run_account *unchanged_account;
+    const struct utilisation *utilisation;      /* NULL: not measured */
+    const struct run_report *report;            /* for report_run */
+    const struct seed_sensitivity *sensitivity; /* the other seeds that were tried; may be NULL */
+    bool is_whole;                              /* prints all tables, not only the most important ones */
+    const struct run *unchanged;                /* the same run without the changes of --set; NULL: not compared */
+    const struct run_report *unchanged_report;
     const char *const *metrics; /* names given with --metric, ending with NULL; NULL: none */
     sim_time decided_at;        /* the turning point of its failure; 0: unknown */
     void (*print_added)(const struct report_style *style, FILE *to); /* prints more sections; NULL: none */
@@ -28,7 +28,7 @@ struct report_style {
 };
 
 sim_time report_series_width(const struct scenario *scenario,
-                             FILE *to); /* for a lean run that will be reported there */
+                             FILE *to); /* for a streaming run that will be reported there */
 /* The first prints the report up to its answer, and the second its last lines. */
 void report_run(struct run *run, const struct report_style *style, FILE *to);
 void report_end(const struct run *run, const struct findings *findings, const char *replay, FILE *to);

@@ -3,13 +3,14 @@
 #include "sim/command/report/report_judging.h"
 #include "sim/command/report/report_moved.h"
 #include "sim/command/report/report_service.h"
+#include "sim/measure/metric_name.h"
 
 #include <string.h>
 
 /* Whether the table of service says the same by period and region. It lacks single workloads and endpoints. */
 static bool is_in_table(const struct run *run, const char *metric) {
     const struct phrase first = phrase_of("%.*s", (int)strcspn(metric, "."), metric);
-    if (strstr(metric, "outage.") != NULL || text_has_word("mtbf mttr availability nines", metric)) {
+    if (metric_has_word(metric, METRIC_OUTAGE) || text_has_word("mtbf mttr availability nines", metric)) {
         return run->scenario->fault_count > 0;
     }
     if (!text_has_word("read write load post request side majority minority", first.text)) {
@@ -30,8 +31,8 @@ void report_change(const struct run *run, const struct report_style *style, FILE
     struct choice_row *before = choice_add_row(choice, sides[0], style->unchanged->scenario);
     struct choice_row *after = choice_add_row(choice, sides[1], run->scenario);
     struct moved_metrics moved;
-    choice_add_account(before, run->seed, style->unchanged_account);
-    choice_add_account(after, run->seed, style->account);
+    choice_add_report(before, run->seed, style->unchanged_report);
+    choice_add_report(after, run->seed, style->report);
     choice_pool(choice, run->seed);
     report_heading(style, to, "Effect of the change");
     const bool has_table = report_has_service(choice);

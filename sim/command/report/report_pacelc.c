@@ -104,7 +104,8 @@ static void show_windows(const struct run *run, const struct pacelc *pacelc, FIL
     table_print(&table, 2, to);
 }
 
-/* The label rests on the time outside the faults, and the table on the twin. The reason takes the table's counts. */
+/* The label rests on the time outside the faults, and the table on the control run. The reason takes the table's
+ * counts. */
 static struct phrase else_words(const struct run *run, const struct pacelc *pacelc, const struct run_cells *cells) {
     struct pacelc_evidence evidence = pacelc->evidence;
     evidence.reads = cells->periods[NORMAL_PERIOD].stale.reads;
@@ -141,7 +142,7 @@ void report_pacelc(struct run *run, const struct report_style *style, FILE *to) 
         fprintf(to, "  P  ");
         show_partition(pacelc, to);
         fprintf(to, "  E  ");
-        report_wrapped(to, else_words(run, pacelc, &style->account->cells).text, 5, 5);
+        report_wrapped(to, else_words(run, pacelc, &style->report->cells).text, 5, 5);
         fprintf(to, "\n");
         show_windows(run, pacelc_with_levels(run, system), to);
     }

@@ -52,11 +52,11 @@ void report_summary(const struct run *run, const struct choice *choice, const st
     report_survival(choice, to);
 }
 
-void report_put_account(const struct run *run, const struct run_account *account, struct json_writer *json) {
-    struct choice *choice = choice_of_run(run, account);
+void report_put_report(const struct run *run, const struct run_report *report, struct json_writer *json) {
+    struct choice *choice = choice_of_run(run, report);
     choice_put_service(choice, json);
-    findings_put(&account->findings, json);
-    findings_put_alarms(&account->findings, result_verdict(run->result), json);
+    findings_put(&report->findings, json);
+    findings_put_alarms(&report->findings, result_verdict(run->result), json);
     choice_free(choice);
 }
 

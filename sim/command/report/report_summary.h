@@ -8,7 +8,7 @@
 struct choice;
 void report_summary(const struct run *run, const struct choice *choice, const struct report_style *style, FILE *to);
 /* The members "service", "findings" and "alarms" of a summary. */
-void report_put_account(const struct run *run, const struct run_account *account, struct json_writer *json);
+void report_put_report(const struct run *run, const struct run_report *report, struct json_writer *json);
 void report_causes(const struct run *run, const struct report_style *style, FILE *to);
 
 #endif

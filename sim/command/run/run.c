@@ -50,13 +50,13 @@ struct arguments {
     uint32_t set_count;
     bool json, check_determinism, verbose, player;
     struct added_outputs added;
-    struct transcript *transcript; /* NULL: none */
-    struct luck luck;              /* if another seed has failed, the report is about that one */
+    struct transcript *transcript;       /* NULL: none */
+    struct seed_sensitivity sensitivity; /* if another seed has failed, the report is about that one */
 };
 
 /* The run, and the same one without --set. */
 struct run_results {
-    struct run_account account, unchanged_account;
+    struct run_report report, unchanged_report;
     const struct arguments *arguments;
     struct run_options options; /* before the run adds its own */
     struct run *unchanged;      /* NULL: not compared */
@@ -136,7 +136,7 @@ static bool can_save_run(const char *command, const char *folder) {
     return is_good;
 }
 
-static enum exit_status write_results(struct run *run, const struct run_account *account,
+static enum exit_status write_results(struct run *run, const struct run_report *report,
                                       const struct arguments *arguments, struct text *summary) {
     const char *folder = arguments->out;
     struct output_file *files = memory_new(added_outputs_most_files(&arguments->added, run) + 8, sizeof *files);
@@ -153,7 +153,7 @@ static enum exit_status write_results(struct run *run, const struct run_account 
     add_scenario_as_run(run, &files[4].content);
     files[5].name = "timeline.json";
     files[6].name = "timeline.csv";
-    saved_timeline_write(run, account, &files[5].content, &files[6].content);
+    saved_timeline_write(run, report, &files[5].content, &files[6].content);
     uint32_t count = 7 + added_outputs_add_files(&arguments->added, run, files + 7);
     if (measures_has_kind(run->measures, OP_LOAD)) {
         files[count].name = "pages.csv";
@@ -184,8 +184,8 @@ static enum exit_status write_page(struct run *run, const struct arguments *argu
                                    const struct run_results *results, FILE *say_to) {
     struct text page = {0};
     struct html_source source = {.run = run,
-                                 .account = &results->account,
-                                 .fullness = &run->analysis->fullness,
+                                 .report = &results->report,
+                                 .utilisation = &run->analysis->utilisation,
                                  .origin = page_origin_of(results->replay.bytes, results->wall_s),
                                  .skips_replays = stop_signal() != 0};
     const struct phrase last_words =
@@ -215,8 +215,8 @@ static enum exit_status show(struct run *run, const struct run_results *results,
     struct text summary = {0};
     struct text members = {0};
     struct json_writer json = {.out = &members, .is_part = true};
-    summary_add_fullness(run, &run->analysis->fullness, &json);
-    report_put_account(run, &results->account, &json);
+    summary_add_utilisation(run, &run->analysis->utilisation, &json);
+    report_put_report(run, &results->report, &json);
     added_outputs_conclude(&arguments->added, run, &json);
     const bool has_report = !arguments->added.demands.replaces_report;
     struct summary_host host = {.wall_s = results->wall_s,
@@ -241,10 +241,10 @@ static enum exit_status show(struct run *run, const struct run_results *results,
                                      .replay = replay,
                                      .is_whole = arguments->verbose,
                                      .unchanged = results->unchanged,
-                                     .unchanged_account = &results->unchanged_account,
-                                     .account = &results->account,
-                                     .fullness = &run->analysis->fullness,
-                                     .luck = &arguments->luck,
+                                     .unchanged_report = &results->unchanged_report,
+                                     .report = &results->report,
+                                     .utilisation = &run->analysis->utilisation,
+                                     .sensitivity = &arguments->sensitivity,
                                      .metrics = run->options.metrics,
                                      .print_added = added_outputs_report,
                                      .added = &arguments->added};
@@ -259,7 +259,7 @@ static enum exit_status show(struct run *run, const struct run_results *results,
     }
     fflush(stdout); /* after a signal, there may be no time for the files */
     if (arguments->out != NULL) {
-        status = exit_worse(status, write_results(run, &results->account, arguments, &summary));
+        status = exit_worse(status, write_results(run, &results->report, arguments, &summary));
     }
     if (prints_report && arguments->out != NULL && status != EXIT_INPUT) {
         printf("results: %s/summary.json, ops.csv, series.csv, attempts.csv%s\n", arguments->out,
@@ -295,11 +295,11 @@ static enum rerun_end find_unchanged(void *context, const struct run *changed, c
     }
     if (results->without != NULL) {
         struct run_options options = results->options;
-        options.is_lean = true;
-        options.skips_claims = true;
+        options.keep |= KEEP_ONLY_METRICS;
+        options.checks |= CHECKS_NO_CLAIMS;
         results->unchanged =
             evaluate(results->without, &options, &(struct evaluation_plan){.setting = &changed->analysis->setting});
-        run_report_take(results->unchanged, NULL, &results->unchanged_account);
+        run_report_take(results->unchanged, NULL, &results->unchanged_report);
         progress_clear();
     }
     if (stop_signal() != 0) {
@@ -417,34 +417,35 @@ static void announce_seed(void *context, const struct scenario *scenario) {
 
 /* Returns whether another seed fails. */
 static bool try_other_seeds(const struct run *run, struct arguments *arguments) {
-    const bool has_tried = arguments->luck.last_seed != arguments->luck.first_seed;
+    const bool has_tried = arguments->sensitivity.last_seed != arguments->sensitivity.first_seed;
     if (has_tried || arguments->added.demands.replaces_report) {
         return false;
     }
-    arguments->luck = luck_try(run, announce_seed, &(struct announcement){arguments, &run->options});
+    arguments->sensitivity = seed_sensitivity_try(run, announce_seed, &(struct announcement){arguments, &run->options});
     progress_clear();
     single_expect_crash(run->scenario, arguments->sets, arguments->set_count, &run->options);
-    return arguments->luck.has_failed;
+    return arguments->sensitivity.has_failed;
 }
 
-static void take_failing_seed(struct scenario *scenario, const struct luck *luck) {
-    if (luck->has_failed) {
-        scenario->seed = luck->last_seed;
+static void take_failing_seed(struct scenario *scenario, const struct seed_sensitivity *sensitivity) {
+    if (sensitivity->has_failed) {
+        scenario->seed = sensitivity->last_seed;
         scenario->origin.has_seed = true;
     }
 }
 
 /* A transcript is printed while the run goes on, so its seed is chosen before. */
 static void choose_seed(struct scenario *scenario, struct arguments *arguments, struct run_options options) {
-    options.is_lean = options.catches_assertions = true;
+    options.keep |= KEEP_ONLY_METRICS;
+    options.catches_assertions = true;
     single_expect_crash(scenario, arguments->sets, arguments->set_count, &options);
     struct run *run = evaluate(scenario, &options, NULL);
     try_other_seeds(run, arguments);
     progress_clear();
     run_free(run);
-    take_failing_seed(scenario, &arguments->luck);
-    if (arguments->luck.has_failed) {
-        printf("%s\n\n", luck_words(&arguments->luck).text);
+    take_failing_seed(scenario, &arguments->sensitivity);
+    if (arguments->sensitivity.has_failed) {
+        printf("%s\n\n", seed_sensitivity_words(&arguments->sensitivity).text);
     }
 }
 
@@ -461,7 +462,7 @@ static enum exit_status report_all(struct run *run, struct run_results *results,
     results->unchanged = NULL;
     status = exit_worse(status, added_outputs_write(&arguments->added, run, notes_stream(arguments)));
     if (notes_stream(arguments) == stdout && given_up.obstacle != OBSTACLE_SETUP) {
-        report_end(run, &results->account.findings, results->replay.bytes, stdout);
+        report_end(run, &results->report.findings, results->replay.bytes, stdout);
     }
     stop_when_overdue(NULL);
     if (run->was_stopped && !outside_has_given_up(run->cluster)) {
@@ -489,8 +490,8 @@ static enum exit_status check_determinism(const struct scenario *scenario, const
 
 static struct run *start_nodes(const struct scenario *scenario, const struct arguments *arguments,
                                struct run_options options, struct run_results *results) {
-    options.is_lean = !needs_operations(arguments);
-    options.series_width = options.is_lean ? report_series_width(scenario, stdout) : 0;
+    options.keep |= !needs_operations(arguments) ? KEEP_ONLY_METRICS : 0;
+    options.series_width = (options.keep & KEEP_ONLY_METRICS) != 0 ? report_series_width(scenario, stdout) : 0;
     options.catches_assertions = true;
     options.progress = watch_own_run;
     options.progress_context = results;
@@ -535,7 +536,7 @@ static void judge(struct run *run, const struct arguments *arguments, struct run
 static void explain(struct run *run, struct run_results *results) {
     evaluation_finish(run);
     control_process_end(&results->control);
-    run_report_take(run, diagnose_limits(run), &results->account);
+    run_report_take(run, diagnose_limits(run), &results->report);
     const struct run *unchanged;
     if (results->without == NULL && shows_unchanged(run, results)) {
         find_unchanged(results, run, &unchanged);
@@ -607,14 +608,14 @@ static bool begin_transcript(const struct invocation *line, const struct scenari
 
 static enum exit_status run_with_luck(const struct invocation *line, struct scenario *scenario,
                                       struct arguments *arguments, const struct run_options *options) {
-    if (arguments->transcript != NULL && luck_may_be_tried(scenario)) {
+    if (arguments->transcript != NULL && seed_sensitivity_applies(scenario)) {
         choose_seed(scenario, arguments, *options);
     }
     const enum exit_status status = run_scenario(scenario, arguments, options);
-    if (!arguments->luck.has_failed || scenario->seed == arguments->luck.last_seed) {
+    if (!arguments->sensitivity.has_failed || scenario->seed == arguments->sensitivity.last_seed) {
         return status;
     }
-    take_failing_seed(scenario, &arguments->luck);
+    take_failing_seed(scenario, &arguments->sensitivity);
     added_outputs_close(&arguments->added);
     const bool is_open = added_outputs_open(line, &arguments->added);
     return exit_worse(status, is_open ? run_scenario(scenario, arguments, options) : EXIT_INPUT);
@@ -623,7 +624,7 @@ static enum exit_status run_with_luck(const struct invocation *line, struct scen
 static enum exit_status run_run(const struct invocation *line) {
     struct arguments arguments = arguments_of(line);
     const struct scenario_options reading = options_reading(line);
-    const struct run_options options = {.keep_probes = true,
+    const struct run_options options = {.keep = KEEP_STEPS,
                                         .progress = stopped_watch_run,
                                         .metrics = option_list(line, "--metric").items,
                                         .tie_salt = option_number(line, "--tie-salt"),

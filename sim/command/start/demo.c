@@ -85,7 +85,7 @@ static enum exit_status show_bug(const char *name) {
         return EXIT_OWN_FAULT;
     }
     struct run *run =
-        evaluate(scenario, &(struct run_options){.keep_probes = true, .stop_at_violation = true}, &evaluation_of_rows);
+        evaluate(scenario, &(struct run_options){.keep = KEEP_STEPS, .stop_at_violation = true}, &evaluation_of_rows);
     const enum exit_status status = exit_of_verdict(result_verdict(run->result));
     struct sentence sentence;
     if (sentence_of_goals(run, &sentence)) {

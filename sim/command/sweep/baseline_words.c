@@ -2,6 +2,7 @@
 
 #include "sim/analysis/service/periods.h"
 #include "sim/measure/metric.h"
+#include "sim/measure/metric_name.h"
 #include "sim/report/pacelc_words.h"
 #include "sim/report/period_words.h"
 #include "sim/run/setting.h"
@@ -68,11 +69,11 @@ static void name_cell(const struct scenario *scenario, const struct baseline_fin
     const struct fault_periods periods = periods_find(scenario);
     char *rest;
     const unsigned long period = strtoul(finding->window + strlen(RECORD_TABLE), &rest, 10);
-    const enum access access = strncmp(finding->metric, "read.", strlen("read.")) == 0 ? ACCESS_READ : ACCESS_WRITE;
+    const enum access access = metric_name_of(finding->metric).first == METRIC_READ ? ACCESS_READ : ACCESS_WRITE;
     const char *noun = setting.nouns[access].text[0] != '\0' ? setting.nouns[access].text : "request";
     if (strcmp(finding->metric, "outage.longest") == 0) {
         words->figure = phrase_of("the longest stall");
-    } else if (phrase_ends_with(finding->metric, ".outage.longest")) {
+    } else if (metric_ends_with(finding->metric, METRIC_OUTAGE, METRIC_LONGEST)) {
         words->figure = phrase_of("the longest stall of %ss%s", noun, place_words(&setting, rest).text);
     } else {
         words->figure = phrase_of("the share of %ss served%s", noun, place_words(&setting, rest).text);
@@ -126,8 +127,7 @@ struct baseline_words baseline_words_of(const struct scenario *scenario, const s
     words.when = window_words(scenario, finding->window);
     if (record_is_of_table(finding->window)) {
         name_cell(scenario, finding, &words);
-    } else if (phrase_ends_with(finding->metric, "election.time.max") ||
-               phrase_ends_with(finding->metric, "election.leaderless.max")) {
+    } else if (metric_is_longest_election(finding->metric, METRIC_TIME | METRIC_LEADERLESS)) {
         words.figure = phrase_of("the time without a leader (%s)", finding->metric);
     }
     return words;
@@ -250,7 +250,8 @@ static struct phrase lost_sentence(const struct baseline_guarantee *lost, const 
 static double weight_of(const struct baseline_finding *finding) {
     const double change = fabs(finding->is - finding->was) / fmax(fabs(finding->is), fabs(finding->was));
     const double weight = isnan(change) ? 0 : fmin(change, 1);
-    if (strstr(finding->metric, "latency.") != NULL || phrase_ends_with(finding->metric, "availability")) {
+    if (metric_has_word(finding->metric, METRIC_LATENCY) ||
+        metric_name_of(finding->metric).last == METRIC_AVAILABILITY) {
         return 4 + weight;
     }
     return record_is_of_table(finding->window) ? 2 + weight : weight;

@@ -43,8 +43,8 @@ bool comparison_vary_designs(struct sweeping *sweeping) {
 
 static void adjust(void *context, struct run_options *options, struct evaluation_plan *plan) {
     const struct choice_part *part = context;
-    options->is_compared = true;
-    options->is_lean |= part->is_lean;
+    options->checks |= CHECKS_TRADE_OFFS;
+    options->keep |= part->is_lean ? KEEP_ONLY_METRICS : 0;
     plan->skips_findings = false;
     plan->setting = &part->choice->setting;
     plan->measures_periods = !part->is_lean;
@@ -53,7 +53,7 @@ static void adjust(void *context, struct run_options *options, struct evaluation
 static void write_figures(void *context, struct run *run, struct text *out) {
     const struct choice_part *part = context;
     /* further runs for every seed would take too long */
-    run_report_take(run, run->seed == 1 ? diagnose_limits(run) : NULL, &part->figures->account);
+    run_report_take(run, run->seed == 1 ? diagnose_limits(run) : NULL, &part->figures->report);
     if (part->is_lean) {
         run_figures_of_lean(run, part->figures);
     } else {

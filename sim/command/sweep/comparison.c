@@ -3,6 +3,7 @@
 #include "sim/command/base/terminal/table.h"
 #include "sim/command/report/report.h"
 #include "sim/measure/measure.h"
+#include "sim/measure/metric_name.h"
 #include "sim/run/words/phrase.h"
 #include "sim/study/choice/enough_seeds.h"
 
@@ -33,10 +34,9 @@ const struct point_summary *comparison_summary(const struct comparison *comparis
 
 /* For a design without a value: whether that is a latency which its failures reach. */
 static bool is_endless(const struct comparison *comparison, uint32_t design, const char *metric, const char *window) {
-    const char *latency = strstr(metric, ".latency.");
-    return latency != NULL &&
-           points_metric(comparison_summary(comparison, design),
-                         phrase_of("%.*s.availability", (int)(latency - metric), metric).text, window) != NULL;
+    return metric_is_latency_of_kind(metric) &&
+           points_metric(comparison_summary(comparison, design), metric_with_quantity(metric, "availability").name,
+                         window) != NULL;
 }
 
 /* If all designs are feeds, only their own names count. */

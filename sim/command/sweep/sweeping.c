@@ -9,6 +9,7 @@
 #include "sim/format/json_write.h"
 #include "sim/host/cores.h"
 #include "sim/host/stop.h"
+#include "sim/measure/metric_name.h"
 #include "sim/measure/systems/counted.h"
 #include "sim/report/summary/summary.h"
 #include "sim/scenario/designs.h"
@@ -28,10 +29,9 @@ void sweep_plan_free(struct sweep_plan *plan) {
 
 static bool is_counted(const char *metric) {
     const struct model_list *list = built_in_models();
-    const char *slash = strrchr(metric, '/');
     bool is = false;
     for (uint32_t i = 0; i < list->count; i++) {
-        is = is || counted_is_known(slash != NULL ? slash + 1 : metric, list->models[i]);
+        is = is || counted_is_known(metric_name_of(metric).own, list->models[i]);
     }
     return is;
 }

@@ -259,14 +259,14 @@ static enum exit_status review_script(const struct test_point *point, struct sce
 }
 
 static struct run *judge_seed(const struct scenario *scenario, const struct run_options *options,
-                              struct run_account *account) {
+                              struct run_report *report) {
     struct run *run = evaluate(scenario, options, &(struct evaluation_plan){.confirms_effects = true});
-    run_report_take(run, !options->is_one_of_many ? diagnose_limits(run) : NULL, account);
+    run_report_take(run, (options->checks & CHECKS_DEFER_SOMETIMES) == 0 ? diagnose_limits(run) : NULL, report);
     return run;
 }
 
 static void add_case_results(const struct test *test, const struct test_point *point, const struct run *run,
-                             const struct run_account *account, struct text *results) {
+                             const struct run_report *report, struct text *results) {
     if (point->named_case == NULL) {
         return;
     }
@@ -277,7 +277,7 @@ static void add_case_results(const struct test *test, const struct test_point *p
     struct scenario_case *cases = design != NULL ? cases_list(design, &count) : NULL;
     for (uint32_t i = 0; i < count; i++) {
         if (text_is_same(cases[i].name, point->named_case)) {
-            case_results_take(design, &cases[i], run, account, results);
+            case_results_take(design, &cases[i], run, report, results);
         }
     }
     free(cases);
@@ -299,21 +299,22 @@ static enum exit_status run_scenario_point(const struct test *test, const struct
         scenario_free(scenario);
         return reviewed;
     }
-    struct run_options options = {.is_one_of_many = point->has_seed,
-                                  .leaves_own_seeds = point->has_seed,
-                                  .is_lean = true,
+    struct run_options options = {.keep = KEEP_ONLY_METRICS,
+                                  .checks = (point->has_seed ? CHECKS_DEFER_SOMETIMES : 0) |
+                                            (point->has_seed ? CHECKS_DEFER_OWN_SEEDS : 0),
                                   .catches_assertions = true};
-    struct run_account *account = memory_new(1, sizeof *account);
-    struct run *run = judge_seed(scenario, &options, account);
-    const struct luck luck = with_hash ? (struct luck){0} : luck_try(run, NULL, NULL);
-    if (luck.has_failed) {
-        text_add(out, "%s\n", luck_words(&luck).text);
+    struct run_report *report = memory_new(1, sizeof *report);
+    struct run *run = judge_seed(scenario, &options, report);
+    const struct seed_sensitivity sensitivity =
+        with_hash ? (struct seed_sensitivity){0} : seed_sensitivity_try(run, NULL, NULL);
+    if (sensitivity.has_failed) {
+        text_add(out, "%s\n", seed_sensitivity_words(&sensitivity).text);
         run_free(run);
-        scenario->seed = luck.last_seed;
-        run = judge_seed(scenario, &options, account);
+        scenario->seed = sensitivity.last_seed;
+        run = judge_seed(scenario, &options, report);
     }
     struct text results = {0};
-    add_case_results(test, point, run, account, &results);
+    add_case_results(test, point, run, report, &results);
     /* Each seed has another moment of a loss, so each needs its own scenario. */
     const uint32_t seeds = is_loss(point) && !point->has_seed && !with_hash ? CASE_USUAL_SEEDS : 1;
     for (uint32_t i = 1; i < seeds && result_verdict(run->result) == VERDICT_HOLDS; i++) {
@@ -322,8 +323,8 @@ static enum exit_status run_scenario_point(const struct test *test, const struct
             run_free(run);
             scenario_free(scenario);
             scenario = next;
-            run = judge_seed(scenario, &options, account);
-            add_case_results(test, point, run, account, &results);
+            run = judge_seed(scenario, &options, report);
+            add_case_results(test, point, run, report, &results);
         }
     }
     enum exit_status status = exit_of_verdict(result_verdict(run->result));
@@ -331,15 +332,15 @@ static enum exit_status run_scenario_point(const struct test *test, const struct
     if (failed != NULL) {
         status = EXIT_OWN_FAULT;
         text_add(out, "%s" CRASH_PLACE "%s\n", failed->report, failed->place);
-        findings_begin(&account->findings, run->seed); /* they would be those of a run that is cut off */
+        findings_begin(&report->findings, run->seed); /* they would be those of a run that is cut off */
     } else if (status != EXIT_HELD) {
-        add_failures(run, &account->findings, out);
+        add_failures(run, &report->findings, out);
     }
     if (status != EXIT_HELD) {
         add_causes(point, run, out);
         add_replay(point, run->scenario, &run->options, out);
     }
-    findings_add_lines(&account->findings, out);
+    findings_add_lines(&report->findings, out);
     if (with_hash) {
         text_add(out, "trace %016llx\n", (unsigned long long)run->trace_hash);
     }
@@ -347,8 +348,8 @@ static enum exit_status run_scenario_point(const struct test *test, const struct
     text_add_bytes(out, (const char *)&results.length, sizeof results.length);
     text_add_bytes(out, results.length > 0 ? results.bytes : "", results.length);
     text_free(&results);
-    text_add_bytes(out, (const char *)&account->findings, findings_bytes(&account->findings));
-    free(account);
+    text_add_bytes(out, (const char *)&report->findings, findings_bytes(&report->findings));
+    free(report);
     run_free(run);
     scenario_free(scenario);
     return status;
@@ -362,7 +363,7 @@ static enum exit_status run_seed_of_share(const struct test_point *point, uint64
         return EXIT_INPUT;
     }
     const struct expectation *expectation = &scenario->expectations[point->expectation];
-    struct run_options options = {.skips_claims = true};
+    struct run_options options = {.checks = CHECKS_NO_CLAIMS};
     struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
     *is_kept = expectation_verdict_in(run, expectation) == VERDICT_HOLDS;
     run_free(run);
@@ -519,7 +520,7 @@ static void print_rest(struct test *test) {
 static void add_replay_of(const struct test_point *point, struct text *out) {
     struct text errors = {0};
     struct scenario *scenario = test_read_scenario(point, point->has_seed, point->seed, &errors);
-    if (scenario != NULL && luck_may_be_tried(scenario)) {
+    if (scenario != NULL && seed_sensitivity_applies(scenario)) {
         text_add(out, "replay: ");
         command_add(out, "run", point->path);
         single_add_sets(point->sets, out);

@@ -35,7 +35,7 @@ struct viewed {
     bool is_listed[VIEW_MOST_PICTURES];
     struct run *run;
     struct facts *facts;
-    struct run_account *account; /* NULL: the run is drawn from its files */
+    struct run_report *report;   /* NULL: the run is drawn from its files */
     struct stage_log *stage_log; /* NULL: no picture shows the stage */
     const cJSON *summary;        /* of a saved run, if it is drawn from its files; else NULL */
     struct phrase notice;        /* that a replay is not the saved run; or "" */
@@ -104,13 +104,13 @@ static _Noreturn void end_by_assertion(const struct viewed *viewed) {
 }
 
 static void execute(struct viewed *viewed) {
-    struct run_options options = {.progress = is_terminal(stderr) ? progress_show : NULL,
+    struct run_options options = {.keep = KEEP_LOGS /* for what led to a violation */ |
+                                          (viewed->scenario->design != NULL ? KEEP_STEPS : 0) /* for its steps */,
+                                  .progress = is_terminal(stderr) ? progress_show : NULL,
                                   .tie_salt = viewed->tie_salt,
-                                  .catches_assertions = true,
-                                  .watches_logs = true, /* for what led to a violation */
-                                  .keep_probes = viewed->scenario->design != NULL /* for its steps */};
+                                  .catches_assertions = true};
     single_expect_crash(viewed->scenario, viewed->sets, viewed->set_count, &options);
-    viewed->account = memory_new(1, sizeof *viewed->account);
+    viewed->report = memory_new(1, sizeof *viewed->report);
     viewed->run = evaluation_begin(viewed->scenario, &options, &(struct evaluation_plan){.confirms_effects = true});
     if ((needs_of(viewed) & PICTURE_SHOWS_STAGE) != 0) {
         viewed->stage_log = stage_log_new(viewed->run);
@@ -123,8 +123,8 @@ static void execute(struct viewed *viewed) {
     viewed->run->options.catches_assertions = false; /* other runs take these options */
     evaluation_finish(viewed->run);
     viewed->facts = facts_of_run(viewed->run);
-    run_report_take(viewed->run, NULL, viewed->account);
-    facts_take_account(viewed->facts, viewed->run, viewed->account);
+    run_report_take(viewed->run, NULL, viewed->report);
+    facts_take_report(viewed->facts, viewed->run, viewed->report);
     place_words_in_facts(viewed->facts);
     progress_clear();
 }
@@ -133,11 +133,11 @@ static void forget_run(struct viewed *viewed) {
     facts_free(viewed->facts);
     run_free(viewed->run);
     stage_log_free(viewed->stage_log);
-    free(viewed->account);
+    free(viewed->report);
     viewed->facts = NULL;
     viewed->run = NULL;
     viewed->stage_log = NULL;
-    viewed->account = NULL;
+    viewed->report = NULL;
 }
 
 static bool find_node(const char *command, const struct facts *facts, const char *name, node_id *node) {

@@ -29,6 +29,7 @@ ext_measure += files(
 ext_report += files(
   'report/addition.c',
   'report/design_sheets.c',
+  'report/event_words.c',
   'report/failures.c',
   'report/handler_times.c',
   'report/lock_waits.c',
@@ -59,7 +60,5 @@ ext_reader += files(
   'scenario/validate_design.c',
 )
 ext_search += files(
-  'search/addition.c',
-  'search/event_words.c',
   'search/swarm_design.c',
 )

@@ -105,6 +105,7 @@ struct finding {
         struct quorum_reach reach;    /* regions that are not served, with `lacks_quorum` */
         struct leaderless leaderless; /* FINDING_NO_LEADER */
         struct far_leader far_leader; /* FINDING_FAR_LEADER */
+        uint64_t places;              /* FINDING_SINGLE_POINT: a hash of them, and of what stops without them */
         struct interval span;         /* FINDING_HIDDEN_FAILURES */
         struct {
             bool mostly_wait;

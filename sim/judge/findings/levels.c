@@ -133,7 +133,7 @@ static enum finding_level level_in_run(const struct finding *finding, const stru
         (finding->is_avoided && !is_denied(scenario, finding))) {
         return FINDING_NOTE;
     }
-    if (is_denied(scenario, finding) || (fails_unexpected(run, finding) && !run->options.is_compared)) {
+    if (is_denied(scenario, finding) || (fails_unexpected(run, finding) && !run_is_compared(run))) {
         return FINDING_FAILURE;
     }
     const bool is_one_failover = finding->kind == FINDING_NEEDLESS_FAILOVER && finding->value == 1;

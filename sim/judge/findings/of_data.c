@@ -1,12 +1,12 @@
 /* Findings about data: what is lost, doubled, in conflict or at risk. */
 #include "sim/judge/findings/detectors.h"
 
-#include "sim/analysis/additions.h"
 #include "sim/analysis/requests.h"
 #include "sim/judge/findings/levels.h"
 #include "sim/judge/rules/rules.h"
 #include "sim/machine/disk/copy.h"
 #include "sim/measure/metric_name.h"
+#include "sim/run/additions.h"
 #include "sim/run/checks/claimed.h"
 
 #include <stdcountof.h>
@@ -128,7 +128,7 @@ static void add_work(const struct run *run) {
 
 static void add_lost_changes(const struct run *run) {
     for (uint32_t i = 0; i < run->scenario->services.table_count; i++) {
-        FOR_ADDITIONS(it, account_additions, count_lost_changes) {
+        FOR_ADDITIONS(it, evidence_additions, count_lost_changes) {
             const double lost = (*it)->count_lost_changes(run, i);
             if (lost > 0) {
                 finding_add(run, (struct finding){FINDING_WORK_LOST, FOUND_CHANGES, .value = lost, .index = i});

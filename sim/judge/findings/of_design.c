@@ -7,6 +7,7 @@
 #include "sim/analysis/product_gaps.h"
 #include "sim/analysis/requests.h"
 #include "sim/analysis/survival/survival.h"
+#include "sim/base/hash.h"
 #include "sim/check/trait_values.h"
 #include "sim/scenario/places/regions.h"
 
@@ -92,12 +93,17 @@ static void add_single_points(const struct run *run, uint32_t target) {
     const uint32_t count =
         is_store || system_is_feed(system) ? survival_find_single_points(scenario, target, &points) : 0;
     if (count > 0 && is_store) {
-        finding_add(run, (struct finding){.kind = FINDING_SINGLE_POINT, .index = target});
+        uint64_t places = hash_mix(points->stops_all);
+        for (uint32_t i = 0; i < count; i++) {
+            places = hash_add(places, points[i].place);
+        }
+        finding_add(run, (struct finding){.kind = FINDING_SINGLE_POINT, .index = target, .places = places});
     }
     for (uint32_t i = 0; i < count && !is_store; i++) {
-        finding_add(run, (struct finding){
-                             FINDING_SINGLE_POINT, points[i].stops_reads ? FOUND_FEED_STOPS : FOUND_POSTS_STOP,
-                             .index = (uint32_t)(points[i].system - scenario->systems), .figure = points[i].place});
+        finding_add(
+            run, (struct finding){FINDING_SINGLE_POINT, points[i].stops_reads ? FOUND_FEED_STOPS : FOUND_POSTS_STOP,
+                                  .index = (uint32_t)(points[i].system - scenario->systems), .figure = points[i].place,
+                                  .places = hash_add(points[i].stops_reads, points[i].place)});
     }
     free(points);
 }

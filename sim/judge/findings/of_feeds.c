@@ -72,7 +72,7 @@ static void add_idle_celebrities(const struct run *run) {
             return;
         }
     }
-    const bool is_alone = !run->options.is_compared;
+    const bool is_alone = !run_is_compared(run);
     if (celebrities > 0 && is_alone && measures_has_kind(run->measures, OP_POST) && limits_metric(run->scenario)) {
         finding_add(run, (struct finding){.kind = FINDING_UNDECIDED, .form = FOUND_NO_CELEBRITY});
     }

@@ -41,7 +41,7 @@ static struct strain find_strain(const struct run *run, uint32_t index, bool is_
     const bool is_ideal = has_ideal_processor(system);
     struct strain greatest = {0};
     for (node_id node = system->first_node; node < system->first_node + system->nodes; node++) {
-        const struct node_work *work = &run->analysis->fullness.rates[node];
+        const struct node_work *work = &run->analysis->utilisation.rates[node];
         const double *counts = work->counts;
         if (is_ideal && is_feed_store && !system->has_key_service) {
             const double time =
@@ -67,7 +67,7 @@ static struct strain find_strain(const struct run *run, uint32_t index, bool is_
 
 void detect_machine(const struct run *run) {
     const struct scenario *scenario = run->scenario;
-    if (!scenario->machine.is_assumed || run->analysis->fullness.rates == NULL) {
+    if (!scenario->machine.is_assumed || run->analysis->utilisation.rates == NULL) {
         return;
     }
     for (uint32_t i = 0; i < scenario->system_count; i++) {

@@ -18,7 +18,7 @@
 static void add_start(const struct run *run) {
     if (cells_total(&run->analysis->cells.periods[NORMAL_PERIOD]).failed > 0 &&
         run->analysis->cells.without_faults.share == 0) {
-        finding_add(run, (struct finding){.kind = FINDING_START_UP, .time = course_started(run)});
+        finding_add(run, (struct finding){.kind = FINDING_START_UP, .time = time_series_started(run)});
     }
 }
 
@@ -54,7 +54,7 @@ static bool names_only_places(const struct fault_config *fault) {
 /* To have no node in a place that fails is a merit of one design among others. */
 static bool misses_design(const struct run *run, const struct fault_occurrence *occurrence) {
     const struct scenario *scenario = run->scenario;
-    const bool has_rivals = run->options.is_compared || scenario->designs.count > 0 || scenario->goals_from != NULL;
+    const bool has_rivals = run_is_compared(run) || scenario->designs.count > 0 || scenario->goals_from != NULL;
     return has_rivals && occurrence->target_count == 0 && names_only_places(&scenario->faults[occurrence->fault]);
 }
 

@@ -33,7 +33,7 @@ static uint8_t bits_of(int kind) {
 
 /* The share of the requests that the period makes fail, or wait out a long stop. */
 static double harmed_share(const struct view *view, const struct cell *cell) {
-    const double anyway = cell->held + (view->knows_control_fails ? cell->failed_in_twin : 0);
+    const double anyway = cell->held + (view->knows_control_fails ? cell->failed_in_control : 0);
     return cell->failed > anyway ? (cell->failed - anyway) / cell->asked : 0;
 }
 

@@ -19,14 +19,14 @@
 
 /* A disk that syncs all the time is not full. Cores or ports can also be full at times, or in turn. */
 static bool find_full(const struct run *run, struct finding *finding) {
-    const struct fullness *fullness = &run->analysis->fullness;
-    if (fullness->count == 0) {
+    const struct utilisation *utilisation = &run->analysis->utilisation;
+    if (utilisation->count == 0) {
         return false;
     }
     const bool is_one_full =
-        fullness->resources[0].share >= FULL_SHARE && fullness->resources[0].kind != RESOURCE_SYNCS;
+        utilisation->resources[0].share >= FULL_SHARE && utilisation->resources[0].kind != RESOURCE_SYNCS;
     *finding = (struct finding){.kind = FINDING_FULL, .form = is_one_full ? FOUND_PLAIN : FOUND_AT_TIMES};
-    return is_one_full || fullness->crowded_time >= run->ended / 10;
+    return is_one_full || utilisation->crowded_time >= run->ended / 10;
 }
 
 /* ---- A collapse ---- */

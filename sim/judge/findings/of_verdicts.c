@@ -109,7 +109,7 @@ void detect_verdicts(const struct run *run) {
     }
     add_checks(run, run_check_is_unexpected);
     add_expectations(run);
-    if (run->result->evidence.reason.code != REASON_NONE && !run->options.skips_claims) {
+    if (run->result->evidence.reason.code != REASON_NONE && !run_skips_claims(run)) {
         finding_add(run, (struct finding){.kind = FINDING_UNDECIDED, .form = FOUND_NO_EVIDENCE});
     }
     add_unjudged_claims(run);

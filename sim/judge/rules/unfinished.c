@@ -83,9 +83,8 @@ static struct run_expectation bound_availability(const struct cut_off *cut_off, 
     if (cut_off->outage_share > 0 && is_too_low(limit, 1 - fmin(cut_off->outage_share, cut_off->blocked_share))) {
         return row_inconclusive(row, (struct reason){REASON_CLOSED_LOAD_OUTAGE, .figures = {cut_off->outage_share}});
     }
-    const struct metric_name name = metric_name_of(limit->subject);
-    const bool is_of_one_kind = name.last == METRIC_AVAILABILITY && !name.is_one_word;
-    if (is_of_one_kind && cut_off->blocked_share > much_blocking && is_too_low(limit, 1 - cut_off->blocked_share)) {
+    if (metric_is_availability_of_kind(limit->subject) && cut_off->blocked_share > much_blocking &&
+        is_too_low(limit, 1 - cut_off->blocked_share)) {
         return row_inconclusive(row, (struct reason){REASON_CLOSED_LOAD_BLOCKED, .figures = {cut_off->blocked_share}});
     }
     return row;

@@ -49,7 +49,7 @@ struct phrase period_cause_in_elections(const struct run *run, struct interval p
     for (uint32_t i = 0; i < measures_leadership_count(run->measures); i++) {
         const struct leadership *next = measures_leadership(run->measures, i);
         const uint32_t system = cluster_system_of(run->cluster, next->leader);
-        const struct fault_occurrence *fault = occasion_fault_before(run, next->from);
+        const struct fault_occurrence *fault = suspected_cause_fault_before(run, next->from);
         if (fault == NULL || next->from < period.from || fault->start > period.until) {
             continue;
         }

@@ -65,7 +65,8 @@ static double share_unanswered(const struct run *run, uint32_t workload, sim_tim
         }
     }
     intervals_free(&silence);
-    if (!workload_is_sampled(&run->scenario->workloads[workload])) { /* a lean run leaves out some that succeeded */
+    if (!workload_is_sampled(
+            &run->scenario->workloads[workload])) { /* a streaming run leaves out some that succeeded */
         count = measures_workload(run->measures, workload).count;
     }
     return silent > others ? (double)silent / (double)count : 0;

@@ -72,7 +72,7 @@ static bool find_stretch(const struct expectation *goal, const struct slice *sli
 
 bool trouble_period(const struct run *run, const struct expectation *goal, struct interval *period,
                     sim_time *first_until) {
-    assert(!run->options.is_lean);
+    assert(!run_is_streaming(run));
     struct slice slices[2 * SLICES];
     uint32_t count = cut(run, goal, slices), first = 0, last = 0;
     for (uint32_t i = 0; i < count; i++) {

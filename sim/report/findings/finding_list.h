@@ -33,7 +33,7 @@ struct run_finding {
     struct phrase detail;       /* a sentence without a full stop, from the run with `seed`; may be "" */
     double least;               /* of the value, in the runs that have the finding */
     bool is_told_by_detail;     /* the detail replaces the sentence of its kind */
-    bool lacks_occasion;        /* its sentence does not say which fault or phase it happens in; not stored */
+    bool lacks_suspected_cause; /* its sentence does not say which fault or phase it happens in; not stored */
     struct finding_limit limit; /* of a pool: from any run that has one, the first in the order of their words */
     bool details_differ;        /* between the runs */
     bool subjects_differ;       /* likewise */

@@ -40,7 +40,7 @@ static const char *noun_of(const struct view *view, int kind) {
 static void tell_time(const struct view *view, struct run_finding *finding) {
     const struct period_words *words = &view->words;
     finding->when = phrase_of("%s%s", period_shows_worst(words) ? "at the worst time " : "", words->span.text);
-    finding->lacks_occasion = finding->is_told_by_detail || strcmp(words->span.text, words->during.text) != 0;
+    finding->lacks_suspected_cause = finding->is_told_by_detail || strcmp(words->span.text, words->during.text) != 0;
 }
 
 static struct phrase after_words(const struct view *view, sim_time at) {
@@ -89,7 +89,7 @@ void tell_outage(const struct run *run, struct run_finding *finding) {
                                             : "";
     finding->subject = phrase_of("%s", noun_of(&view, finding->fact.requests));
     finding->when = between.text[0] != '\0' ? between : after;
-    finding->lacks_occasion = !names_fault;
+    finding->lacks_suspected_cause = !names_fault;
     finding->detail = phrase_of("%s%s%s", doubt, doubt[0] != '\0' && missing.text[0] != '\0' ? "; " : "", missing.text);
 }
 

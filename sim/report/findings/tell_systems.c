@@ -64,24 +64,24 @@ static struct phrase core_work_words(const struct run *run, const struct system_
                      phrase_share((double)sums[most] / (double)all).text, names[most]);
 }
 
-static struct phrase crowding_words(const struct run *run, const struct fullness *fullness) {
-    const struct system_config *system = &run->scenario->systems[fullness->crowded_system];
-    if (fullness->crowded_kind == RESOURCE_PORT) {
+static struct phrase crowding_words(const struct run *run, const struct utilisation *utilisation) {
+    const struct system_config *system = &run->scenario->systems[utilisation->crowded_system];
+    if (utilisation->crowded_kind == RESOURCE_PORT) {
         return phrase_of("a node of \"%s\" uses all its outgoing bandwidth for about %s of %s", system->name,
-                         phrase_time(fullness->crowded_time).text, phrase_time(run->ended).text);
+                         phrase_time(utilisation->crowded_time).text, phrase_time(run->ended).text);
     }
     return phrase_of("a node of \"%s\" has all its cores busy for about %s of %s%s", system->name,
-                     phrase_time(fullness->crowded_time).text, phrase_time(run->ended).text,
+                     phrase_time(utilisation->crowded_time).text, phrase_time(run->ended).text,
                      core_work_words(run, system).text);
 }
 
 void tell_full(const struct run *run, struct run_finding *finding) {
-    const struct fullness *fullness = &run->analysis->fullness;
+    const struct utilisation *utilisation = &run->analysis->utilisation;
     if (finding->fact.form == FOUND_AT_TIMES) {
-        finding->detail = crowding_words(run, fullness);
+        finding->detail = crowding_words(run, utilisation);
         return;
     }
-    const struct resource *fullest = &fullness->resources[0];
+    const struct resource *fullest = &utilisation->resources[0];
     [[gnu::cleanup(text_free)]] struct text name = {};
     resource_words(fullest, &name);
     const struct phrase work = fullest->kind == RESOURCE_CORES

@@ -33,17 +33,17 @@ static sim_time time_of(double seconds) {
 }
 
 /* The most serious finding on regions that a period leaves without service. */
-static void add_effect(const struct run_account *account, uint32_t period, struct lines *lines) {
+static void add_effect(const struct run_report *report, uint32_t period, struct lines *lines) {
     static const struct {
         enum finding_kind kind;
         const char *words;
     } effects[] = {{FINDING_REGION_DOWN, "are not served"},
                    {FINDING_WRITES_DOWN, "cannot write"},
                    {FINDING_READS_DOWN, "cannot read"}};
-    const struct interval time = account->cells.periods[period].time;
+    const struct interval time = report->cells.periods[period].time;
     for (size_t i = 0; i < sizeof effects / sizeof effects[0]; i++) {
-        for (uint32_t k = 0; k < account->findings.count; k++) {
-            const struct run_finding *it = &account->findings.items[k];
+        for (uint32_t k = 0; k < report->findings.count; k++) {
+            const struct run_finding *it = &report->findings.items[k];
             if (it->fact.kind == effects[i].kind && it->fact.period == period) {
                 const struct phrase words = phrase_of("users in %s %s", it->subject.text, effects[i].words);
                 struct story_line *line = add_line(lines, time.from, with_detail(words, it->detail.text));
@@ -93,23 +93,23 @@ static void add_recovery(const struct choice_setting *setting, const struct peri
                        phrase_seconds(stop->length_s).text));
 }
 
-void service_story_tell(const struct run *run, const struct run_account *account, struct story_wish wish,
+void service_story_tell(const struct run *run, const struct run_report *report, struct story_wish wish,
                         struct story *story) {
     assert(wish.service_count == 0);
     struct lines *lines = memory_new(1, sizeof *lines);
     struct choice_setting *setting = memory_new(1, sizeof *setting);
     const struct fault_periods periods = periods_find(run->scenario);
-    if (account != NULL) {
+    if (report != NULL) {
         choice_setting_add(setting, run->scenario);
     }
-    for (uint32_t i = 1; account != NULL && i <= periods.count && i < account->cells.period_count; i++) {
-        const struct period_cells *period = &account->cells.periods[i];
+    for (uint32_t i = 1; report != NULL && i <= periods.count && i < report->cells.period_count; i++) {
+        const struct period_cells *period = &report->cells.periods[i];
         if (!period->has_happened) {
             continue;
         }
         if (!periods_describe(run->scenario, &periods, i - 1)
                  .has_stretches) { /* otherwise no single fault is to blame */
-            add_effect(account, i, lines);
+            add_effect(report, i, lines);
         }
         add_outage(run, period, lines);
         add_recovery(setting, period, lines);

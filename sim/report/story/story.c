@@ -757,8 +757,8 @@ static void tell_with(const struct run *run, const struct story_wish *wish, cons
                       struct story *story) {
     const sim_time decided_at = wish->decided_at;
     struct draft draft = {.is_plain = wish->is_plain};
-    *story = (struct story){.without_lines = course_failures(run) > 0 ? "requests fail without any fault or peak"
-                                                                      : "only normal load"};
+    *story = (struct story){.without_lines = time_series_failures(run) > 0 ? "requests fail without any fault or peak"
+                                                                           : "only normal load"};
     uint32_t first = add_all(run, wish, &draft);
     bool *is_kept = memory_new(draft.count + (size_t)VIOLATION_STORY_LINES, sizeof *is_kept);
     for (uint32_t i = 0; i < own->count; i++) {

@@ -10,12 +10,12 @@
 #include "sim/load/attempts.h"
 #include "sim/machine/application.h"
 #include "sim/machine/outside.h"
+#include "sim/report/additions.h"
 #include "sim/report/answer.h"
 #include "sim/report/reasons.h"
 #include "sim/report/summary/pacelc_json.h"
 #include "sim/report/summary/summary_budget.h"
 #include "sim/report/summary/summary_pages.h"
-#include "sim/run/additions.h"
 #include "sim/scenario/cases.h"
 #include "sim/scenario/guess.h"
 #include "sim/scenario/product/translations.h"
@@ -137,7 +137,7 @@ static void add_violation(const struct run *run, const struct run_check *check, 
     if (check->about == NULL) {
         add_ids(result, json);
     } else {
-        FOR_ADDITIONS(it, result_additions, put_ids) {
+        FOR_ADDITIONS(it, wording_additions, put_ids) {
             (*it)->put_ids(result, json);
         }
     }
@@ -175,7 +175,7 @@ static void add_checks(const struct run *run, struct json_writer *json) {
         if (check->result.verdict == VERDICT_VIOLATED) {
             add_violation(run, check, json);
         }
-        FOR_ADDITIONS(it, result_additions, put) {
+        FOR_ADDITIONS(it, wording_additions, put) {
             (*it)->put(run, check, json);
         }
         json_end(json);
@@ -418,7 +418,7 @@ void summary_json(struct run *run, const char *replay, const struct summary_host
     add_translations(run->scenario, &json);
     summary_add_pages(run, &json);
     summary_add_budgets(run, &json);
-    FOR_ADDITIONS(it, result_additions, put) {
+    FOR_ADDITIONS(it, wording_additions, put) {
         (*it)->put(run, NULL, &json);
     }
     json_put_part(&json, host->more);

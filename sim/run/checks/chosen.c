@@ -9,7 +9,8 @@
 /* ---- What the scenario names ---- */
 
 bool expectation_is_deferred(const struct run *run, const struct expectation *expectation) {
-    return run->options.leaves_own_seeds && expectation->seed_last != 0 && !expectation->is_violated;
+    return (run->options.checks & CHECKS_DEFER_OWN_SEEDS) != 0 && expectation->seed_last != 0 &&
+           !expectation->is_violated;
 }
 
 static bool is_named(const struct run *run, const char *name, bool only_as_violated) {
@@ -45,7 +46,7 @@ bool claims_fit_script(const struct scenario *scenario, const struct check *chec
 /* After an expected violation, no claim can hold. What a user's program promises, only the user knows. */
 bool claims_are_open(const struct run *run, const struct check *check) {
     const struct scenario *scenario = run->scenario;
-    if (run->options.skips_claims || check->is_always || check->needs == CHECK_NEEDS_ENDING ||
+    if (run_skips_claims(run) || check->is_always || check->needs == CHECK_NEEDS_ENDING ||
         scenario_has_programs(scenario)) {
         return false;
     }

@@ -300,7 +300,7 @@ static struct script_review review_branch(const struct scenario *scenario, struc
     plan_words(&reviewing, script, script->steps);
     struct script_review *review = &reviewing.review;
     const struct run_options options = {
-        .skips_claims = true, .catches_assertions = true, .watch = watch_review, .watch_context = &reviewing};
+        .checks = CHECKS_NO_CLAIMS, .catches_assertions = true, .watch = watch_review, .watch_context = &reviewing};
     struct run *run = run_prepare(scenario, &options);
     reviewing.wording = wording_new(run);
     check_denied_lines(&reviewing, script);

@@ -99,7 +99,7 @@ struct shown_words shown_words_gather(const struct scenario *scenario, const str
     const struct script *script = scenario->script;
     struct gathering gathering = {.system = system};
     const struct run_options options = {
-        .skips_claims = true, .catches_assertions = true, .watch = watch_gathering, .watch_context = &gathering};
+        .checks = CHECKS_NO_CLAIMS, .catches_assertions = true, .watch = watch_gathering, .watch_context = &gathering};
     struct run *run = run_prepare(scenario, &options);
     bool goes_on = play_and_gather(&gathering, run, NULL);
     for (const struct script_step *it = script->steps; goes_on && it < script->steps + script->count; it++) {

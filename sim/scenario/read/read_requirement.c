@@ -212,6 +212,7 @@ static void read_load(struct reader *reader, const cJSON *item, struct expectati
     double rate = 0;
     const size_t digits = strspn(text, "0123456789.");
     const bool is_factor = text_is_same(text + digits, "x");
+    expectation->is_rate = !is_factor;
     const char *as_rate = is_factor ? arena_format(&reader->source->arena, "%.*s/s", (int)digits, text) : text;
     if (!units_read_rate(as_rate, &rate, error, sizeof error)) {
         reader_fail_expected(reader, item, expected);

@@ -297,7 +297,7 @@ static struct finding_limit limit_of_stalls(const struct scenario *scenario, con
         const struct system_config *system = &scenario->systems[i];
         const struct model_trait *trait = traits_next(
             &(struct traits){.model = system->model, .params = system->params}, TRAIT_ELECTION_TIMEOUT, NULL);
-        if (trait != NULL && text_is_same(system->name, finding->subject.text)) {
+        if (trait != NULL && i == finding->fact.index) {
             const double stall = fmin(syncs * slow_disk_factor(scenario, system) * dist_mean(&system->disk_sync),
                                       (double)scenario->duration);
             limit = (struct finding_limit){

@@ -90,9 +90,9 @@ static double sum_missed_bounds(const struct run *run) {
 
 /* Each part is 0 at the goal, and about 1 far from it. */
 double cure_result_miss(const struct cure_goal *goal, const struct cure_result *result) {
-    const struct findings *findings = &result->account.findings;
+    const struct findings *findings = &result->report.findings;
     const struct run_finding *again = judge_find_again(goal, findings);
-    double miss = result->missed_bounds + result->account.cells.overall.share;
+    double miss = result->missed_bounds + result->report.cells.overall.share;
     if (goal->metric != NULL) {
         miss += again != NULL;
     } else if (goal->symptom.amount > 0) {
@@ -118,8 +118,8 @@ static void describe_failure(const struct run *run, struct run_outcome *outcome)
 }
 
 static struct run *judge_only(const struct scenario *scenario, int32_t expectation, struct run_outcome *outcome) {
-    struct run *run = evaluate(scenario, &(struct run_options){.skips_claims = true}, NULL);
-    const struct run_finding finding = run_report_failure(run);
+    struct run *run = evaluate(scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS}, NULL);
+    const struct run_finding finding = run_report_failure_of(run);
     *outcome = (struct run_outcome){.holds = result_verdict(run->result) != VERDICT_VIOLATED, .expectation = -1};
     if (!outcome->holds) {
         describe_failure(run, outcome);
@@ -145,23 +145,23 @@ static bool lacks_copy(const struct run *run) {
 }
 
 static void measure_symptom(const struct cure_goal *goal, const struct run *run, struct cure_result *result) {
-    result->symptom = symptom_measure(goal, &result->account, run);
+    result->symptom = symptom_measure(goal, &result->report, run);
     if (goal->metric != NULL && goal->expectation < 0 && result->symptom.amount > goal->symptom.amount / 2) {
         const struct run_finding finding = symptom_as_finding(goal, result->symptom);
-        findings_pool_one(&result->account.findings, &finding);
+        findings_pool_one(&result->report.findings, &finding);
     }
 }
 
-static struct run *make_account(struct cure_search *search, const struct scenario *scenario, bool names_limits,
-                                struct cure_result *result) {
+static struct run *make_report(struct cure_search *search, const struct scenario *scenario, bool names_limits,
+                               struct cure_result *result) {
     const struct run_options options = {
-        .is_one_of_many = true, .progress = is_small_enough, .progress_context = search};
-    const bool is_trial = !names_limits && !findings_need_no_fault(&search->goal.account.findings);
+        .checks = CHECKS_DEFER_SOMETIMES, .progress = is_small_enough, .progress_context = search};
+    const bool is_trial = !names_limits && !findings_need_no_fault(&search->goal.report.findings);
     struct run *run =
         evaluate(scenario, &options,
                  &(struct evaluation_plan){.setting = &search->goal.setting,
                                            .control = is_trial ? CONTROL_IF_NEEDED : CONTROL_IF_AFFORDABLE});
-    run_report_take(run, names_limits ? diagnose_limits(run) : NULL, &result->account);
+    run_report_take(run, names_limits ? diagnose_limits(run) : NULL, &result->report);
     result->cut_off = aim_cut_off_columns(&search->goal.setting, scenario);
     result->elections = run_leader_changes(run, scenario->workloads[0].target);
     result->early_faults = count_early_faults(run);
@@ -193,7 +193,7 @@ static int do_run(void *context, uint64_t task, struct text *out) {
         trial_watch();
         struct run *run = order->only_judged != NULL
                               ? judge_only(scenario, order->expectation, &result->outcome)
-                              : make_account(batch->search, scenario, order->names_limits, result);
+                              : make_report(batch->search, scenario, order->names_limits, result);
         result->exists = !run->was_stopped;
         result->events = run->events;
         result->trace_hash = run->trace_hash;

@@ -39,7 +39,7 @@ struct cure_run {
         bool lacks_copy;             /* the last copy of much data has not been completed */
         double missed_bounds;        /* the sum of the shares by which metrics miss their bounds */
         struct cure_symptom symptom; /* once the search has its goal */
-        struct run_account account;
+        struct run_report report;
     } result;
 };
 

@@ -216,7 +216,7 @@ static void run_batch(struct cure_search *search, struct tried_change **batch, u
         struct judgement judgement = {.effect = CHANGE_USELESS};
         batch[i]->miss = (double)INFINITY;
         if (result->exists) {
-            judgement = judge_run(&search->goal, &batch[i]->change, &result->account, result->symptom,
+            judgement = judge_run(&search->goal, &batch[i]->change, &result->report, result->symptom,
                                   result->early_faults, true);
         }
         if (result->exists && batch[i]->judgement.effect > CHANGE_FALSE) {
@@ -235,7 +235,7 @@ static void run_batch(struct cure_search *search, struct tried_change **batch, u
         for (uint32_t k = 0; k < CHOICE_MOST_REGIONS * ACCESS_COUNT; k++) {
             const uint32_t region = k / ACCESS_COUNT, access = k % ACCESS_COUNT;
             batch[i]->medians_s[region][access] =
-                result->account.cells.periods[NORMAL_PERIOD].cells[region][access].median_s;
+                result->report.cells.periods[NORMAL_PERIOD].cells[region][access].median_s;
         }
         search->tried++;
     }
@@ -599,42 +599,43 @@ static const struct tried_change *find_untested(const struct cure_search *search
 static const struct run_finding *find_trouble(const struct cure_search *search) {
     static const enum finding_kind notes[] = {FINDING_NEEDLESS_FAILOVER, FINDING_PAUSE, FINDING_STALE_READS};
     const struct cure_goal *goal = &search->goal;
-    const struct run_finding *finding = curable_find(&goal->account.findings, search->finding_name);
+    const struct run_finding *finding = curable_find(&goal->report.findings, search->finding_name);
     for (size_t i = 0; i < sizeof notes / sizeof notes[0] && finding == NULL && search->finding_name == NULL; i++) {
         if (!finding_list_has(&goal->scenario->allowed, notes[i])) {
-            finding = findings_find(&goal->account.findings, notes[i]);
+            finding = findings_find(&goal->report.findings, notes[i]);
         }
     }
     return finding;
 }
 
-/* The index of the expectation on a metric that the finding says is missed; -1: it says something else. */
-static int32_t find_missed_bound(const struct scenario *scenario, const struct run_finding *finding) {
-    for (uint32_t i = 0; i < scenario->expectation_count && finding->fact.kind == FINDING_VIOLATED; i++) {
-        struct text words = {0};
-        expectation_words(&scenario->expectations[i], &words);
-        const bool is_same = text_is_same(words.bytes, finding->subject.text);
-        text_free(&words);
-        if (is_same && scenario->expectations[i].kind == EXPECT_METRIC) {
-            return (int32_t)i;
+/* NULL: the finding is about something else. An expectation about many seeds has no row. */
+static const struct expectation *find_missed_bound(const struct scenario *scenario, const struct finding *finding) {
+    if (finding->kind != FINDING_VIOLATED || finding->form != FOUND_EXPECTATION) {
+        return NULL;
+    }
+    for (uint32_t i = 0, row = 0; i < scenario->expectation_count; i++) {
+        const struct expectation *it = &scenario->expectations[i];
+        if (it->seed_last == 0 && row++ == finding->index) {
+            return it->kind == EXPECT_METRIC ? it : NULL;
         }
     }
-    return -1;
+    return NULL;
 }
 
 /* Sets the goal's finding and symptom. Only a run knows its metrics, so a metric takes a further one. Without a
  * `finding`, the user may have named a metric. False: there is nothing to cure. */
 static bool measure_goal(struct cure_search *search, const struct run_finding *finding) {
     struct cure_goal *goal = &search->goal;
-    goal->expectation = finding != NULL ? find_missed_bound(goal->scenario, finding) : -1;
+    const struct expectation *bound = finding != NULL ? find_missed_bound(goal->scenario, &finding->fact) : NULL;
+    goal->expectation = bound != NULL ? (int32_t)finding->fact.index : -1;
     goal->metric = finding == NULL ? search->finding_name : NULL;
-    if (goal->expectation >= 0) {
-        goal->metric = goal->scenario->expectations[goal->expectation].subject;
+    if (bound != NULL) {
+        goal->metric = bound->subject;
     }
     if (goal->metric == NULL) {
         if (finding != NULL) {
             goal->finding = *finding;
-            goal->symptom = symptom_measure(goal, &goal->account, NULL);
+            goal->symptom = symptom_measure(goal, &goal->report, NULL);
         }
         return finding != NULL;
     }
@@ -658,7 +659,7 @@ static enum cure_obstacle find_goal(struct cure_search *search) {
     own->names_limits = true;
     cure_runs_do(search, own, 1);
     const bool has_result = own->result.exists;
-    goal->account = own->result.account;
+    goal->report = own->result.report;
     goal->cut_off = own->result.cut_off;
     goal->early_faults = own->result.early_faults;
     search->elections = own->result.elections;
@@ -675,12 +676,12 @@ static enum cure_obstacle find_goal(struct cure_search *search) {
         return has_result && stop_signal() == 0 ? CURE_NO_FINDING : CURE_LACKS_A_RESULT;
     }
     goal->is_named = search->finding_name != NULL;
-    const struct check *rule = curable_broken_rule(goal->scenario, &goal->account.findings);
+    const struct check *rule = curable_broken_rule(goal->scenario, &goal->report.findings);
     if (rule != NULL || search->is_stuck) {
         search->is_stuck = rule == NULL;
         search->broken_rule = rule != NULL ? rule->name : CURE_STUCK_CHECK;
         if (search->is_stuck && !goal->is_named) {
-            goal->finding = *findings_find(&goal->account.findings, FINDING_OUTAGE);
+            goal->finding = *findings_find(&goal->report.findings, FINDING_OUTAGE);
         }
         goal->finding.limit = (struct finding_limit){.owner = 0}; /* a greater one has only dodged the bug */
         return CURE_BROKEN_RULE;

@@ -42,7 +42,7 @@ static uint32_t run_seeds(struct cure_search *search, const struct change *chang
 }
 
 static const struct run_finding *find_again(const struct cure_search *search, const struct cure_run *run) {
-    return run->result.exists ? judge_find_again(&search->goal, &run->result.account.findings) : NULL;
+    return run->result.exists ? judge_find_again(&search->goal, &run->result.report.findings) : NULL;
 }
 
 static void keep_usual(struct cure_search *search, const struct cure_run *runs, uint32_t count) {
@@ -85,13 +85,13 @@ static bool has_unseen_warning(const struct findings *seen, const struct finding
 void cure_pool_unchanged(struct cure_search *search) {
     struct cure_run *runs = new_runs();
     search->unchanged = arena_alloc(&search->arena, sizeof *search->unchanged);
-    findings_pool(search->unchanged, &search->goal.account.findings);
+    findings_pool(search->unchanged, &search->goal.report.findings);
     uint32_t done = 1;
     for (uint32_t offer = 0; offer < search->offer_count; offer++) {
         while (done < search->test_seeds && has_unseen_warning(search->unchanged, search->offers[offer]->findings)) {
             const uint32_t count = run_seeds(search, NULL, done, search->test_seeds, runs);
             for (uint32_t i = 0; i < count; i++) {
-                findings_pool(search->unchanged, &runs[i].result.account.findings);
+                findings_pool(search->unchanged, &runs[i].result.report.findings);
             }
             done += count;
         }
@@ -105,11 +105,11 @@ static void judge_again(const struct cure_search *search, struct tried_change *t
                         const char *when, bool may_help) {
     struct judgement judgement = {.effect = CHANGE_FALSE, .reason = phrase_of("the run has no result")};
     if (run->result.exists) {
-        judgement = judge_run(&search->goal, &tried->change, &run->result.account, run->result.symptom,
+        judgement = judge_run(&search->goal, &tried->change, &run->result.report, run->result.symptom,
                               run->result.early_faults, false);
     }
     if (judgement.effect == CHANGE_USELESS && may_help &&
-        judge_is_harmless(&search->goal, &run->result.account, run->result.early_faults)) {
+        judge_is_harmless(&search->goal, &run->result.report, run->result.early_faults)) {
         judgement.effect = CHANGE_HELPS;
     }
     if (judgement.effect < tried->judgement.effect && tried->judgement.effect > CHANGE_FALSE) {
@@ -182,7 +182,7 @@ static void test_aims(struct cure_search *search, struct tried_change *tried) {
     for (uint32_t i = 0; i < count; i++) {
         const struct cure_result *result = &runs[i].result;
         const struct run_finding *left =
-            result->exists ? judge_aimed_run(goal, &result->account, result->cut_off) : NULL;
+            result->exists ? judge_aimed_run(goal, &result->report, result->cut_off) : NULL;
         const bool is_less = left != NULL && (left->fact.kind == goal->finding.fact.kind || !cures) &&
                              symptom_is_lower(goal->symptom, result->symptom);
         const double miss = cure_result_miss(goal, result);
@@ -212,7 +212,7 @@ static void test_seeds(struct cure_search *search, struct tried_change *tried, s
         for (uint32_t i = 0; i < count; i++) {
             judge_again(search, tried, &runs[i], phrase_of("with seed %" PRIu64, runs[i].seed).text,
                         runs[i].result.exists);
-            findings_pool(tried->findings, &runs[i].result.account.findings);
+            findings_pool(tried->findings, &runs[i].result.report.findings);
         }
         done += count;
     }
@@ -233,12 +233,12 @@ static void test_help(struct cure_search *search, struct tried_change *tried, st
             const struct cure_result *result = &runs[i].result;
             const double usual = search->usual[done].amount, amount = result->symptom.amount;
             is_harmless = is_harmless && result->exists &&
-                          judge_is_harmless(&search->goal, &result->account, result->early_faults);
+                          judge_is_harmless(&search->goal, &result->report, result->early_faults);
             gains += amount < usual && !result->symptom.is_bound;
             losses += amount > usual;
             before += usual;
             after += amount;
-            findings_pool(tried->findings, &result->account.findings);
+            findings_pool(tried->findings, &result->report.findings);
         }
     }
     const bool is_beyond_luck =
@@ -356,7 +356,7 @@ struct worst_node cure_find_worst_node(struct cure_search *search, const struct 
     struct worst_node worst = {.name = names[0]};
     double most = 0;
     for (uint32_t i = 0; i < count; i++) {
-        const struct period_cells *cells = &runs[i].result.account.cells.periods[downs[i].period];
+        const struct period_cells *cells = &runs[i].result.report.cells.periods[downs[i].period];
         const double harm = measure_harm(&search->goal, cells);
         if (harm > most) {
             most = harm;
@@ -371,7 +371,7 @@ struct worst_node cure_find_worst_node(struct cure_search *search, const struct 
         cure_runs_do(search, runs, down.period != 0);
         for (int access = 0; access < ACCESS_COUNT && runs[0].result.exists; access++) {
             worst.unserved[access] &=
-                judge_unserved(&search->goal, &runs[0].result.account.cells.periods[down.period], access);
+                judge_unserved(&search->goal, &runs[0].result.report.cells.periods[down.period], access);
         }
     }
     free(runs);

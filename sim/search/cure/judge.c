@@ -40,7 +40,7 @@ static bool is_demanded_by(const struct cure_goal *goal, const struct run_findin
 }
 
 static bool is_needed(const struct cure_goal *goal, const struct check *check) {
-    const struct findings *findings = &goal->account.findings;
+    const struct findings *findings = &goal->report.findings;
     if (!check_understands(check, &goal->scenario->workloads[0])) {
         return false;
     }
@@ -224,7 +224,7 @@ uint32_t judge_unserved(const struct cure_goal *goal, const struct period_cells 
  * some regions are served, and the others not at all. */
 static bool still_denies_service(const struct cure_goal *goal, const struct run_cells *cells) {
     const struct run_finding *finding = &goal->finding;
-    const struct period_cells *before = &goal->account.cells.periods[finding->fact.period];
+    const struct period_cells *before = &goal->report.cells.periods[finding->fact.period];
     const struct period_cells *after = &cells->periods[finding->fact.period];
     for (uint32_t region = 0; region < goal->setting.region_count; region++) {
         for (int access = 0; access < ACCESS_COUNT; access++) {
@@ -272,7 +272,7 @@ static bool serves_fewer(const struct cure_goal *goal, const struct run_cells *c
     for (uint32_t region = 0; region < goal->setting.region_count; region++) {
         for (int access = 0; access < ACCESS_COUNT; access++) {
             if (is_unserved(&cells->periods[period].cells[region][access]) &&
-                !is_unserved(&goal->account.cells.periods[period].cells[region][access])) {
+                !is_unserved(&goal->report.cells.periods[period].cells[region][access])) {
                 return true;
             }
         }
@@ -291,19 +291,19 @@ static bool denies_service_in(const struct findings *findings, uint32_t period) 
 
 /* Safety is worth lost service, so then that is only part of the price. Anything else may not be paid for with it: a
  * limit on latency, for one, leaves out the requests that fail. */
-static bool is_paid_with_service(const struct cure_goal *goal, const struct run_account *account,
+static bool is_paid_with_service(const struct cure_goal *goal, const struct run_report *report,
                                  const struct run_finding *finding, bool is_own_seed) {
     if (!finding_kinds[finding->fact.kind].denies_service || judge_needed_guarantees(goal).text[0] != '\0') {
         return false;
     }
     if (goal->finding.fact.kind == FINDING_OUTAGE && finding->fact.period == goal->finding.fact.period &&
-        fails_connected_clients(goal, &account->cells.periods[finding->fact.period])) {
+        fails_connected_clients(goal, &report->cells.periods[finding->fact.period])) {
         return true;
     }
-    const bool is_new = !denies_service_in(&goal->account.findings, finding->fact.period);
+    const bool is_new = !denies_service_in(&goal->report.findings, finding->fact.period);
     const bool is_of_goal =
         goal->finding.fact.kind == FINDING_VIOLATED || goal->finding.fact.period == finding->fact.period;
-    return serves_fewer(goal, &account->cells, finding->fact.period) || (is_own_seed && is_new && is_of_goal);
+    return serves_fewer(goal, &report->cells, finding->fact.period) || (is_own_seed && is_new && is_of_goal);
 }
 
 /* ---- Runs ---- */
@@ -319,9 +319,13 @@ static bool is_of_regions(enum finding_kind kind) {
            kind == FINDING_SINGLE_POINT;
 }
 
+static bool is_elsewhere(const struct finding *one, const struct finding *other) {
+    return one->kind == FINDING_SINGLE_POINT ? one->places != other->places : one->regions != other->regions;
+}
+
 /* A fault that hits nothing, and a timeout that a round trip can outlast, are no cure either. */
 static bool spoils_cure(const struct cure_goal *goal, const struct run_finding *finding) {
-    const bool is_old = findings_find_alike(&goal->account.findings, finding) != NULL;
+    const bool is_old = findings_find_alike(&goal->report.findings, finding) != NULL;
     if (finding->fact.kind == FINDING_IDLE_FAULT || finding->fact.kind == FINDING_SHORT_TIMEOUT) {
         return !is_old;
     }
@@ -340,7 +344,7 @@ static bool misses_load(const struct run_cells *before, const struct run_cells *
         if (after->periods[i].has_happened && asked == 0 && usual >= MANY_REQUESTS) {
             return true;
         }
-        if (i != NORMAL_PERIOD || after->period_count == 1) { /* without a twin, it ends at the first fault */
+        if (i != NORMAL_PERIOD || after->period_count == 1) { /* without a control run, it ends at the first fault */
             asked_before += usual;
             asked_after += asked;
         }
@@ -349,20 +353,19 @@ static bool misses_load(const struct run_cells *before, const struct run_cells *
 }
 
 /* A change that only helps may keep the run's other findings, but must add no serious one, and must not move it. */
-bool judge_is_harmless(const struct cure_goal *goal, const struct run_account *account, uint32_t early_faults) {
-    const struct findings *findings = &account->findings;
-    const bool fails_more = account->cells.overall.share > goal->account.cells.overall.share / SYMPTOM_CLEARLY_LESS &&
-                            account->cells.overall.share > NOTICED_FAILURES;
+bool judge_is_harmless(const struct cure_goal *goal, const struct run_report *report, uint32_t early_faults) {
+    const struct findings *findings = &report->findings;
+    const bool fails_more = report->cells.overall.share > goal->report.cells.overall.share / SYMPTOM_CLEARLY_LESS &&
+                            report->cells.overall.share > NOTICED_FAILURES;
     const bool may_cost_service = is_about_loss(&goal->finding) || judge_needed_guarantees(goal).text[0] != '\0' ||
                                   goal->finding.fact.kind == FINDING_NEEDLESS_FAILOVER;
-    if (early_faults > goal->early_faults || misses_load(&goal->account.cells, &account->cells) ||
+    if (early_faults > goal->early_faults || misses_load(&goal->report.cells, &report->cells) ||
         (fails_more && !may_cost_service)) {
         return false;
     }
     for (const struct run_finding *it = findings->items; it < findings->items + findings->count; it++) {
-        const bool is_new = findings_find_alike(&goal->account.findings, it) == NULL;
-        if (is_new &&
-            (spoils_cure(goal, it) || (!may_cost_service && is_paid_with_service(goal, account, it, false)))) {
+        const bool is_new = findings_find_alike(&goal->report.findings, it) == NULL;
+        if (is_new && (spoils_cure(goal, it) || (!may_cost_service && is_paid_with_service(goal, report, it, false)))) {
             return false;
         }
     }
@@ -381,14 +384,14 @@ static bool is_price_of_stall(const struct cure_goal *goal, const struct change 
            finding_kinds[finding->fact.kind].denies_service;
 }
 
-struct judgement judge_run(const struct cure_goal *goal, const struct change *change, const struct run_account *account,
+struct judgement judge_run(const struct cure_goal *goal, const struct change *change, const struct run_report *report,
                            struct cure_symptom symptom, uint32_t early_faults, bool is_own_seed) {
-    const struct findings *findings = &account->findings;
+    const struct findings *findings = &report->findings;
     const struct run_finding *again = judge_find_again(goal, findings);
-    const bool has_moved = again != NULL && is_of_regions(again->fact.kind) &&
-                           !text_is_same(again->subject.text, goal->finding.subject.text);
+    const bool has_moved =
+        again != NULL && is_of_regions(again->fact.kind) && is_elsewhere(&again->fact, &goal->finding.fact);
     const bool is_early = early_faults > goal->early_faults;
-    const bool helps = symptom_is_lower(goal->symptom, symptom) && judge_is_harmless(goal, account, early_faults);
+    const bool helps = symptom_is_lower(goal->symptom, symptom) && judge_is_harmless(goal, report, early_faults);
     const enum change_effect if_it_stays = helps ? CHANGE_HELPS : CHANGE_USELESS;
     if (again != NULL && !has_moved) {
         return judge_by(if_it_stays, again);
@@ -402,13 +405,13 @@ struct judgement judge_run(const struct cure_goal *goal, const struct change *ch
     const bool gains_reads =
         goal->needs_trade && goal->finding.fact.kind == FINDING_REGION_DOWN && again == NULL && writes_down != NULL;
     if (!gains_reads && finding_kinds[goal->finding.fact.kind].denies_service &&
-        still_denies_service(goal, &account->cells)) {
+        still_denies_service(goal, &report->cells)) {
         return (struct judgement){if_it_stays, phrase_of("some of the same requests still fail"), FINDING_KINDS};
     }
-    if (goal->finding.fact.kind == FINDING_OUTAGE && still_holds_requests(goal, &account->cells)) {
+    if (goal->finding.fact.kind == FINDING_OUTAGE && still_holds_requests(goal, &report->cells)) {
         return (struct judgement){if_it_stays, phrase_of("some requests still wait about as long"), FINDING_KINDS};
     }
-    if (misses_load(&goal->account.cells, &account->cells)) {
+    if (misses_load(&goal->report.cells, &report->cells)) {
         return (struct judgement){.effect = CHANGE_USELESS, .reason = phrase_of("the system is ready too late")};
     }
     if (is_early) {
@@ -428,8 +431,8 @@ struct judgement judge_run(const struct cure_goal *goal, const struct change *ch
             return judge_by(it->fact.level == FINDING_DOUBT ? CHANGE_USELESS : helps ? CHANGE_HELPS : CHANGE_FALSE, it);
         }
         const bool is_new_risk =
-            it->fact.kind == FINDING_SINGLE_POINT && findings_find_alike(&goal->account.findings, it) == NULL;
-        if (judgement.effect == CHANGE_CURES && (is_new_risk || is_paid_with_service(goal, account, it, is_own_seed))) {
+            it->fact.kind == FINDING_SINGLE_POINT && findings_find_alike(&goal->report.findings, it) == NULL;
+        if (judgement.effect == CHANGE_CURES && (is_new_risk || is_paid_with_service(goal, report, it, is_own_seed))) {
             judgement = judge_by(CHANGE_TRADE, it);
         }
     }
@@ -453,7 +456,7 @@ static uint32_t find_unserved(const struct cure_goal *goal, const struct period_
 
 /* Whether the finding to cure is about the very clients that are cut off. Then a cure has to serve such clients. */
 static bool is_for_cut_off_clients(const struct cure_goal *goal) {
-    const uint32_t unserved = find_unserved(goal, &goal->account.cells.periods[goal->finding.fact.period]);
+    const uint32_t unserved = find_unserved(goal, &goal->report.cells.periods[goal->finding.fact.period]);
     return is_of_regions(goal->finding.fact.kind) && (unserved & goal->cut_off) != 0;
 }
 
@@ -467,9 +470,9 @@ static bool fails_many(const struct cure_goal *goal, const struct period_cells *
     return false;
 }
 
-const struct run_finding *judge_aimed_run(const struct cure_goal *goal, const struct run_account *account,
+const struct run_finding *judge_aimed_run(const struct cure_goal *goal, const struct run_report *report,
                                           uint32_t cut_off) {
-    const struct findings *findings = &account->findings;
+    const struct findings *findings = &report->findings;
     const struct run_finding *again = judge_find_again(goal, findings);
     const enum finding_kind kind = goal->finding.fact.kind;
     const uint32_t counted = is_for_cut_off_clients(goal) ? UINT32_MAX : ~cut_off;
@@ -485,7 +488,7 @@ const struct run_finding *judge_aimed_run(const struct cure_goal *goal, const st
             (it->fact.period != goal->finding.fact.period && !counts_cut_off)) {
             continue;
         }
-        const struct period_cells *cells = &account->cells.periods[it->fact.period];
+        const struct period_cells *cells = &report->cells.periods[it->fact.period];
         const bool is_of_share = kind == FINDING_REQUESTS_FAIL || kind == FINDING_CLIENTS_WAIT;
         const bool stays = it == again && (counted == UINT32_MAX || (is_of_share && fails_many(goal, cells, counted)));
         const bool stops_counted =

@@ -26,11 +26,11 @@ struct judgement {
 struct cure_goal {
     const struct scenario *scenario;
     struct choice_setting setting;
-    struct run_account account;  /* of the scenario's own seed */
+    struct run_report report;    /* of the scenario's own seed */
     struct run_finding finding;  /* to cure */
     struct cure_symptom symptom; /* of that seed */
     const char *metric;          /* that measures it; NULL: none does */
-    int32_t expectation;         /* that bounds this metric; -1: none, so a cure has to halve it */
+    int32_t expectation;         /* the row that bounds this metric; -1: none, so a cure has to halve it */
     enum unit unit;              /* of this metric */
     uint32_t early_faults;       /* as count_early_faults gives them */
     uint32_t cut_off;            /* a bit for each column whose clients the scenario's partitions cut off */
@@ -44,14 +44,14 @@ struct phrase judge_needed_guarantees(const struct cure_goal *goal);
 /* By the models' guarantees and voters alone. `lacks_needed` is set if it has not all that a cure needs. */
 struct judgement judge_settings(const struct cure_goal *goal, const struct change *change,
                                 const struct scenario *changed, bool *lacks_needed);
-struct judgement judge_run(const struct cure_goal *goal, const struct change *change, const struct run_account *account,
+struct judgement judge_run(const struct cure_goal *goal, const struct change *change, const struct run_report *report,
                            struct cure_symptom symptom, uint32_t early_faults, bool is_own_seed);
 /* By the findings of all seeds of a change: if no celebrity has posted in any of them, nothing shows a cure. */
 struct judgement judge_pool(const struct findings *pool, struct judgement so_far);
 /* For a change that leaves some of the symptom: whether the run has no new trouble. */
-bool judge_is_harmless(const struct cure_goal *goal, const struct run_account *account, uint32_t early_faults);
+bool judge_is_harmless(const struct cure_goal *goal, const struct run_report *report, uint32_t early_faults);
 /* For a run whose faults are aimed elsewhere, and cut off these columns. Returns what is still wrong, or NULL. */
-const struct run_finding *judge_aimed_run(const struct cure_goal *goal, const struct run_account *account,
+const struct run_finding *judge_aimed_run(const struct cure_goal *goal, const struct run_report *report,
                                           uint32_t cut_off);
 /* A bit for each column that does not get these requests served in the second half of a period, after a failover. */
 uint32_t judge_unserved(const struct cure_goal *goal, const struct period_cells *cells, int access);

@@ -58,7 +58,7 @@ static struct change write_change(struct arena *arena, const struct scenario *sc
 }
 
 static bool only_waits(const struct cure_result *result) {
-    const struct run_cells *cells = &result->account.cells;
+    const struct run_cells *cells = &result->report.cells;
     double asked = 0;
     for (uint32_t i = 0; i < cells->period_count; i++) {
         const struct cell total = cells_total(&cells->periods[i]);

@@ -53,7 +53,7 @@ static bool take_claim(void *context, const struct worker_result *result) {
 
 /* A copy that is too slow for a limit also keeps a majority from serving, but a setting does mend that. */
 void cure_look_for_deadlock(struct cure_search *search, const struct cure_result *own) {
-    const bool is_suspect = has_open_outage(&own->account.findings) && !own->has_leader && !own->lacks_copy;
+    const bool is_suspect = has_open_outage(&own->report.findings) && !own->has_leader && !own->lacks_copy;
     if (is_suspect && curable_is_guaranteed(search->goal.scenario, check_find(CURE_STUCK_CHECK))) {
         search->stuck_run = demand_service(&search->arena, search->goal.scenario);
         workers_run(1, 1, try_claim, take_claim, search);

@@ -28,7 +28,7 @@ static enum symptom_source source_of(const struct cure_goal *goal) {
 
 /* A violated check has no figure, but the loss that violates it has. NULL: no finding has one for the goal. */
 static const struct run_finding *find_measured(const struct cure_goal *goal) {
-    const struct findings *findings = &goal->account.findings;
+    const struct findings *findings = &goal->report.findings;
     if (goal->finding.fact.kind != FINDING_VIOLATED) {
         return finding_kinds[goal->finding.fact.kind].unit != FINDING_NO_VALUE && goal->finding.fact.value > 0
                    ? &goal->finding
@@ -77,10 +77,7 @@ static struct cure_symptom measure_metric(const struct cure_goal *goal, const st
 }
 
 static struct cure_symptom measure_stop(const struct cure_goal *goal, const struct period_cells *cells) {
-    int kind = 0;
-    while (kind < OUTAGE_OF_ALL && !text_is_same(goal->setting.nouns[kind].text, goal->finding.subject.text)) {
-        kind++;
-    }
+    const int kind = goal->finding.fact.requests;
     const struct outage *stop = &cells->outages[kind];
     struct cure_symptom symptom = symptom_of(stop->length_s >= SHORT_STOP_S ? stop->length_s : 0);
     symptom.is_bound = stop->is_open && stop->length_s >= PAUSE_S;
@@ -89,7 +86,7 @@ static struct cure_symptom measure_stop(const struct cure_goal *goal, const stru
 
 /* The failures of the clients and requests that were not served. */
 static double measure_same_clients(const struct cure_goal *goal, const struct period_cells *cells) {
-    const struct period_cells *before = &goal->account.cells.periods[goal->finding.fact.period];
+    const struct period_cells *before = &goal->report.cells.periods[goal->finding.fact.period];
     struct cell sum = {0};
     for (uint32_t region = 0; region < goal->setting.region_count; region++) {
         for (int access = 0; access < ACCESS_COUNT; access++) {
@@ -116,10 +113,10 @@ static struct cure_symptom measure_finding(const struct cure_goal *goal, const s
     return symptom;
 }
 
-struct cure_symptom symptom_measure(const struct cure_goal *goal, const struct run_account *account,
+struct cure_symptom symptom_measure(const struct cure_goal *goal, const struct run_report *report,
                                     const struct run *run) {
-    const struct period_cells *cells = &account->cells.periods[goal->finding.fact.period];
-    const struct run_finding *again = judge_find_again(goal, &account->findings);
+    const struct period_cells *cells = &report->cells.periods[goal->finding.fact.period];
+    const struct run_finding *again = judge_find_again(goal, &report->findings);
     switch (source_of(goal)) {
     case FROM_METRIC:
         return measure_metric(goal, run);
@@ -130,7 +127,7 @@ struct cure_symptom symptom_measure(const struct cure_goal *goal, const struct r
     case FROM_REGIONS:
         return symptom_of(again != NULL ? again->fact.value : measure_same_clients(goal, cells));
     default:
-        return measure_finding(goal, &account->findings);
+        return measure_finding(goal, &report->findings);
     }
 }
 

@@ -17,7 +17,7 @@ struct cure_symptom {
 #define SYMPTOM_CLEARLY_LESS 0.8 /* of an amount; a change shifts all later random numbers, which explains less */
 
 /* `run` may be NULL, unless the goal has a metric. */
-struct cure_symptom symptom_measure(const struct cure_goal *goal, const struct run_account *account,
+struct cure_symptom symptom_measure(const struct cure_goal *goal, const struct run_report *report,
                                     const struct run *run);
 bool symptom_is_lower(struct cure_symptom before, struct cure_symptom after); /* clearly */
 

@@ -166,7 +166,7 @@ static sim_time run_until_steady(struct cut_plan *plan, struct run *run, sim_tim
 }
 
 static bool find_times(struct cut_plan *plan, sim_time from, sim_time until, struct text *error) {
-    struct run *run = run_prepare(plan->scenario, &(struct run_options){.skips_claims = true});
+    struct run *run = run_prepare(plan->scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS});
     const sim_time steady = run_until_steady(plan, run, from, until);
     plan->saved_at = world_now(run->world);
     place_nodes(plan, cluster_leader(run->cluster, (uint32_t)(plan->system - plan->scenario->systems)));

@@ -387,7 +387,8 @@ static void rewind_run(struct cut_plan *plan) {
         return;
     }
     plan->branch = memory_new(1, sizeof *plan->branch);
-    plan->run = evaluation_begin(plan->scenario, &(struct run_options){.skips_claims = true}, &evaluation_of_rows);
+    plan->run =
+        evaluation_begin(plan->scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS}, &evaluation_of_rows);
     run_until(plan->run, plan->saved_at);
     if (!scenario_has_programs(plan->scenario)) {
         plan->start = run_save(plan->run, NULL);

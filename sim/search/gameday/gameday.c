@@ -171,16 +171,17 @@ static struct set_result try_set(const struct scenario *scenario, const struct g
     struct set_result one = {0};
     chosen->seed = seed;
     trial_watch();
-    struct run_account *account = memory_new(1, sizeof *account);
-    struct run *run = evaluate(chosen, &(struct run_options){.skips_claims = scenario_expects_violation(scenario)},
-                               &(struct evaluation_plan){.control = CONTROL_IF_NEEDED});
-    run_report_take(run, NULL, account);
-    one.findings = account->findings;
+    struct run_report *report = memory_new(1, sizeof *report);
+    struct run *run =
+        evaluate(chosen, &(struct run_options){.checks = scenario_expects_violation(scenario) ? CHECKS_NO_CLAIMS : 0},
+                 &(struct evaluation_plan){.control = CONTROL_IF_NEEDED});
+    run_report_take(run, NULL, report);
+    one.findings = report->findings;
     one.is_broken = result_verdict(run->result) == VERDICT_VIOLATED;
     one.has_judged = one.is_broken;
-    one.failed = account->cells.without_faults.share;
-    for (uint32_t i = 1; i < account->cells.period_count; i++) {
-        const struct cell total = cells_total(&account->cells.periods[i]);
+    one.failed = report->cells.without_faults.share;
+    for (uint32_t i = 1; i < report->cells.period_count; i++) {
+        const struct cell total = cells_total(&report->cells.periods[i]);
         one.failed = fmax(one.failed, cell_failed_share(&total));
     }
     const struct run_finding *loss = findings_find(&one.findings, FINDING_WRITES_LOST);
@@ -198,9 +199,9 @@ static struct set_result try_set(const struct scenario *scenario, const struct g
         one.has_touched = one.has_touched || fault_touched_total(&chosen->faults[occurrence->fault], occurrence) > 0;
     }
     if (one.is_broken) {
-        describe(run, account_failure(account), &one);
+        describe(run, run_report_first_failure(report), &one);
     }
-    free(account);
+    free(report);
     run_free(run);
     scenario_free(chosen);
     return one;

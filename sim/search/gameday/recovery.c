@@ -9,6 +9,7 @@
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
 #include "sim/machine/fault/fault_kind.h"
+#include "sim/measure/metric_name.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/guess.h"
 #include "sim/search/gameday/used_systems.h"
@@ -181,13 +182,8 @@ void recovery_write(const struct scenario *scenario, const struct recovery *reco
     cJSON_Delete(tree);
 }
 
-static bool is_availability(const char *metric) {
-    const char *dot = strrchr(metric, '.');
-    return dot != NULL && strcmp(dot, ".availability") == 0;
-}
-
 bool recovery_is_expected(const struct scenario *scenario, const struct expectation *expectation) {
-    bool is_after = expectation->kind == EXPECT_METRIC && is_availability(expectation->subject) &&
+    bool is_after = expectation->kind == EXPECT_METRIC && metric_is_availability_of_kind(expectation->subject) &&
                     expectation->window == NULL && scenario->fault_count > 0;
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
         const struct fault_config *fault = &scenario->faults[i];
@@ -230,10 +226,8 @@ static double percent_of(int percent, double availability) {
 
 /* Whether `metric`, an availability, is that of operations of which enough succeed. */
 static bool is_frequent(const struct run *run, const char *metric) {
-    char *rate = memory_format("%.*s.throughput", (int)(strrchr(metric, '.') - metric), metric);
-    bool is_it = value_in(run, rate, judged_interval(run->scenario)) >= least_part_rate;
-    free(rate);
-    return is_it;
+    return value_in(run, metric_with_statistic(metric, "throughput").name, judged_interval(run->scenario)) >=
+           least_part_rate;
 }
 
 /* The first goal is the availability of the first kind of operation that clients send. */
@@ -241,7 +235,7 @@ static void choose_goals(const struct run *run, struct recovery_found *finding) 
     for (uint32_t i = 0; i < measures_metric_count(run->measures) && finding->goal_count < RECOVERY_MOST_GOALS; i++) {
         const char *name = measures_metric_name(run->measures, i);
         struct recovery_goal *goal = &finding->goals[finding->goal_count];
-        if (is_availability(name) && strlen(name) < sizeof goal->metric &&
+        if (metric_is_availability_of_kind(name) && strlen(name) < sizeof goal->metric &&
             (finding->goal_count == 0 ? value_in(run, name, fault_interval(run->scenario)) >= 0
                                       : is_frequent(run, name))) {
             snprintf(goal->metric, sizeof goal->metric, "%s", name);
@@ -309,7 +303,7 @@ static int try_case(void *context, uint64_t task, struct text *out) {
     struct scenario *scenario = scenario_parse(text.bytes, text.length, trying->scenario->path, &reading, &errors);
     if (scenario != NULL) {
         trial_watch();
-        struct run *run = evaluate(scenario, &(struct run_options){.skips_claims = true}, &evaluation_of_rows);
+        struct run *run = evaluate(scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS}, &evaluation_of_rows);
         judge_run(run, trying->recovery, &finding);
         used_systems_mark(run, is_used);
         run_free(run);

@@ -1,7 +1,7 @@
 #include "sim/search/gameday/used_systems.h"
 
 #include "sim/caller/node_calls.h"
-#include "sim/search/trial/additions.h"
+#include "sim/run/additions.h"
 
 #include <string.h>
 
@@ -27,7 +27,7 @@ void used_systems_mark(const struct run *run, bool *is_used) {
     }
     for (uint32_t s = 0; s < scenario->system_count; s++) {
         const struct system_config *system = &scenario->systems[s];
-        FOR_ADDITIONS(it, search_additions, has_worked) {
+        FOR_ADDITIONS(it, evidence_additions, has_worked) {
             if ((*it)->has_worked(run, s)) {
                 mark(scenario, s, is_used);
             }

@@ -16,13 +16,17 @@ bool swarm_goes_deep(const struct swarm *swarm) {
 
 /* ---- A partition that leaves no side a majority ---- */
 
-/* A model's table of parameters has no field for this, but the meanings say it in the same words. */
-static bool can_be_off(const struct parameter *parameter) {
-    return parameter->type == PARAM_DURATION && strstr(parameter->meaning, "0: never") != NULL;
+static bool can_be_off(const struct model *model, const struct parameter *parameter) {
+    for (const struct model_trait *it = model->traits; it != NULL && it->kind != TRAIT_NONE; it++) {
+        if (it->kind == TRAIT_OFF_AT_ZERO && text_is_same(it->parameter, parameter->name)) {
+            return true;
+        }
+    }
+    return false;
 }
 
-static bool is_usually_off(const struct parameter *parameter) {
-    return can_be_off(parameter) && strcmp(parameter->preset, "\"0s\"") == 0;
+static bool is_usually_off(const struct model *model, const struct parameter *parameter) {
+    return can_be_off(model, parameter) && strcmp(parameter->preset, "\"0s\"") == 0;
 }
 
 void swarm_fit_to_siege(const struct swarm *swarm, cJSON *params) {
@@ -31,8 +35,9 @@ void swarm_fit_to_siege(const struct swarm *swarm, cJSON *params) {
         return;
     }
     for (const struct parameter *it = swarm->options->model->parameters; it->name != NULL; it++) {
-        if (can_be_off(it) && json_get(params, it->name) != NULL && swarm_chance(&draw, 0.7)) {
-            json_set_time(params, it->name, is_usually_off(it) ? swarm_time(&draw, 1000, 2000) : 0);
+        if (can_be_off(swarm->options->model, it) && json_get(params, it->name) != NULL && swarm_chance(&draw, 0.7)) {
+            json_set_time(params, it->name,
+                          is_usually_off(swarm->options->model, it) ? swarm_time(&draw, 1000, 2000) : 0);
         }
     }
 }
@@ -44,7 +49,7 @@ static void fit_other(const struct swarm *swarm, struct draw *draw) {
     cJSON *params =
         cJSON_GetObjectItemCaseSensitive(cJSON_GetObjectItemCaseSensitive(systems, swarm->other->name), "params");
     for (const struct parameter *it = swarm->other->model->parameters; it->name != NULL; it++) {
-        if (is_usually_off(it) && swarm_chance(draw, 0.7)) {
+        if (is_usually_off(swarm->other->model, it) && swarm_chance(draw, 0.7)) {
             json_set_time(params, it->name, swarm_time(draw, 1000, 2000));
         }
     }

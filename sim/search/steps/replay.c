@@ -51,7 +51,8 @@ struct step_replay *replay_new(const struct scenario *parent, const cJSON *tree,
         return NULL;
     }
     struct step_replay *replay = memory_new(1, sizeof *replay);
-    const struct run_options options = {.skips_claims = true, .stop_at_violation = true, .catches_assertions = true};
+    const struct run_options options = {
+        .checks = CHECKS_NO_CLAIMS, .stop_at_violation = true, .catches_assertions = true};
     *replay = (struct step_replay){
         .scenario = scenario, .run = evaluation_begin(scenario, &options, &evaluation_of_rows), .check = check};
     run_advance(replay->run, 0, UINT64_MAX); /* ends the warm-up */

@@ -1,4 +1,4 @@
-/* What extensions add to hunts, to shrinking and to the other searches. See sim/base/extensions.h. For a scenario
+/* What extensions add to hunts and to shrinking. See sim/base/extensions.h. For a scenario
  * without systems of its own, an extension must change and draw nothing, so that a seed means the same in every build.
  */
 #ifndef SIM_SEARCH_TRIAL_ADDITIONS_H
@@ -31,20 +31,5 @@ struct hunt_addition {
     void (*shrink)(struct shrink *shrink, enum shrinking_stage stage);
 };
 extern const struct hunt_addition *const hunt_additions[];
-
-struct step_watch {
-    const struct run *run;
-    /* The last step that began or, if none did, the first that ended: `request 7 begins "get: compute"`. "": none. */
-    struct phrase words;
-};
-
-struct search_addition {
-    bool (*has_worked)(const struct run *run, uint32_t system); /* by its own records; health checks are not work */
-    /* Like cluster_describe. False: it has no words of its own for the event. */
-    bool (*describe_event)(const struct cluster *cluster, sim_time at, const struct event *event, char *text,
-                           size_t size);
-    void (*watch_steps)(const struct run *run, struct step_watch *watch); /* until it is called with NULL */
-};
-extern const struct search_addition *const search_additions[];
 
 #endif

@@ -44,7 +44,7 @@ static void add_probe(const struct run *run, const struct probe *probe, struct t
 /* Runs the scenario up to its failure, and writes each decision on a line. */
 static void decide(const struct scenario *scenario, struct text *out) {
     struct run_options options = {
-        .skips_claims = true, .keep_probes = true, .keep_samples = true, .stop_at_violation = true, .linear_steps = 1};
+        .keep = KEEP_STEPS | KEEP_SAMPLES, .checks = CHECKS_NO_CLAIMS, .stop_at_violation = true, .linear_steps = 1};
     struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
     struct probe_reader reader = probes_read(&run->probes, cluster_node_count(run->cluster));
     for (struct probe probe; probes_next(&reader, &probe);) {

@@ -16,7 +16,7 @@ const struct excuse_words excuse_words[EXCUSE_COUNT] = {
     [EXCUSE_FRESH_FAILS] = {"fresh_cluster_fails", "would stop a fresh cluster too"},
 };
 
-static const struct run_options unjudged = {.skips_claims = true, .catches_assertions = true};
+static const struct run_options unjudged = {.checks = CHECKS_NO_CLAIMS, .catches_assertions = true};
 
 /* A leader that decides entries, but never replies, is not overloaded: it has no work left once the clients give up. */
 static bool has_backlog(const struct scenario *scenario) {

@@ -153,9 +153,13 @@ const char *fingerprint_check_name(const struct fingerprint *fingerprint, char *
     return name;
 }
 
+bool fingerprint_is_of_expectation(const struct fingerprint *fingerprint) {
+    return strncmp(fingerprint->text, "expected ", strlen("expected ")) == 0;
+}
+
 bool fingerprint_is_of_check(const struct fingerprint *fingerprint) {
     return !fingerprint_is_crash(fingerprint) && !fingerprint_is_finding(fingerprint) &&
-           strncmp(fingerprint->text, "expected ", 9) != 0;
+           !fingerprint_is_of_expectation(fingerprint);
 }
 
 int fingerprint_title(const struct fingerprint *fingerprint) {

@@ -35,7 +35,8 @@ bool fingerprint_is_finding(const struct fingerprint *fingerprint);
 /* The fingerprint of a run that crashed its process; `note` says what its code was doing, or is empty. */
 struct fingerprint fingerprint_of_crash(int signal, const char *note);
 
-bool fingerprint_is_crash(const struct fingerprint *fingerprint);    /* a crash of the process, not of a node */
+bool fingerprint_is_crash(const struct fingerprint *fingerprint); /* a crash of the process, not of a node */
+bool fingerprint_is_of_expectation(const struct fingerprint *fingerprint);
 bool fingerprint_is_of_check(const struct fingerprint *fingerprint); /* no crash, finding or missed bound */
 bool fingerprint_is_same(const struct fingerprint *a, const struct fingerprint *b);
 

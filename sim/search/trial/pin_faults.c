@@ -266,7 +266,7 @@ static void write_times(const struct run *run, sim_time until, cJSON *times) {
 }
 
 void pin_faults(const struct scenario *scenario, cJSON *root, sim_time until, bool keeps_chance, cJSON *times) {
-    struct run_options options = {.skips_claims = true, .catches_assertions = true, .linear_steps = 1};
+    struct run_options options = {.checks = CHECKS_NO_CLAIMS, .catches_assertions = true, .linear_steps = 1};
     struct resolution resolution = {.run = run_prepare(scenario, &options), .endpoints = scenario->endpoint_count};
     struct run *run = resolution.run;
     cluster_observe(run->cluster, (struct cluster_observer){.context = &resolution, .fault = on_fault});

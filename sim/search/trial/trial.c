@@ -80,9 +80,9 @@ struct run_options trial_options(const struct scenario *scenario, uint64_t check
         expects_violation = expects_violation || scenario->expectations[i].is_violated;
         expects_more = expects_more || scenario->expectations[i].kind != EXPECT_CHECK;
     }
-    return (struct run_options){.stop_at_violation = !expects_violation || !expects_more,
-                                .catches_assertions = true,
-                                .skips_claims = scenario->script == NULL, /* a script need not name them */
+    return (struct run_options){.checks = scenario->script == NULL ? CHECKS_NO_CLAIMS : 0,
+                                .stop_at_violation = !expects_violation || !expects_more,
+                                .catches_assertions = true, /* a script need not name them */
                                 .linear_steps = checker_steps};
 }
 
@@ -200,7 +200,7 @@ static struct trial try_run(const struct scenario *scenario, uint64_t checker_st
     struct run_options options = trial_options(scenario, checker_steps);
     struct run *run = evaluate(scenario, &options, judged == JUDGES_FINDINGS ? NULL : &evaluation_of_rows);
     const struct run_finding finding =
-        judged == JUDGES_FINDINGS ? run_report_failure(run) : (struct run_finding){.fact.kind = FINDING_KINDS};
+        judged == JUDGES_FINDINGS ? run_report_failure_of(run) : (struct run_finding){.fact.kind = FINDING_KINDS};
     const struct trial trial = read_trial(run, judged != JUDGES_BOUNDS, &finding);
     run_free(run);
     return trial;
@@ -351,8 +351,9 @@ static int find_broken_claim(void *context, uint64_t task, struct text *out) {
     (void)task;
     const struct claim_search *search = context;
     trial_watch();
-    struct run *run = evaluate(search->scenario, &(struct run_options){.is_lean = true, .stop_at_violation = true},
-                               &evaluation_of_rows);
+    struct run *run =
+        evaluate(search->scenario, &(struct run_options){.keep = KEEP_ONLY_METRICS, .stop_at_violation = true},
+                 &evaluation_of_rows);
     const struct run_check *failure = run_first_failure(run);
     text_add(out, "%s", failure != NULL && failure->is_claim ? failure->name : "");
     run_free(run);
@@ -401,7 +402,7 @@ void trial_expect_only(const struct trial *trial, const struct scenario *scenari
 
 static int run_to_end(void *context, uint64_t task, struct text *out) {
     (void)task, (void)out;
-    const struct run_options options = {.linear_steps = 1, .skips_claims = true};
+    const struct run_options options = {.checks = CHECKS_NO_CLAIMS, .linear_steps = 1};
     trial_watch();
     run_free(evaluate(*(const struct scenario *const *)context, &options, &evaluation_of_rows));
     return 0;

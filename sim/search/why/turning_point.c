@@ -44,7 +44,7 @@ static enum turning_outcome *outcomes_of(const struct search *search, uint32_t m
 static bool future_has_finding(const struct search *search, uint64_t future) {
     const struct turning_moment *moment = &search->turning->moments[search->asked];
     struct scenario scenario = *search->run->scenario;
-    struct run_account *account = memory_new(1, sizeof *account);
+    struct run_report *report = memory_new(1, sizeof *report);
     struct run *run = evaluation_begin(&scenario, &search->run->options, NULL);
     run_until(run, moment->at - 1);
     run_advance(run, moment->at, moment->events - world_events(run->world));
@@ -54,14 +54,14 @@ static bool future_has_finding(const struct search *search, uint64_t future) {
     }
     run_until(run, scenario.duration);
     evaluation_finish(run);
-    run_report_take(run, NULL, account);
+    run_report_take(run, NULL, report);
     bool has_it = false;
-    for (uint32_t i = 0; i < findings_count(&account->findings, FINDING_FAILURE); i++) {
-        const struct fingerprint fingerprint = fingerprint_of_finding(account->findings.items[i].fact.kind);
+    for (uint32_t i = 0; i < findings_count(&report->findings, FINDING_FAILURE); i++) {
+        const struct fingerprint fingerprint = fingerprint_of_finding(report->findings.items[i].fact.kind);
         has_it = has_it || fingerprint_is_same(&fingerprint, &search->turning->trial.fingerprint);
     }
     run_free(run);
-    free(account);
+    free(report);
     return has_it;
 }
 

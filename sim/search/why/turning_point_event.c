@@ -6,9 +6,9 @@
 #include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
+#include "sim/report/additions.h"
 #include "sim/report/story/story.h"
 #include "sim/run/branch.h"
-#include "sim/search/trial/additions.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -29,7 +29,7 @@ struct happening {
 
 static void describe_event(const struct cluster *cluster, sim_time at, const struct event *event, char *text,
                            size_t size) {
-    FOR_ADDITIONS(it, search_additions, describe_event) {
+    FOR_ADDITIONS(it, wording_additions, describe_event) {
         if ((*it)->describe_event(cluster, at, event, text, size)) {
             return;
         }
@@ -75,7 +75,7 @@ static void name_fault(const struct run *run, const struct fault_occurrence *occ
 }
 
 static void watch_steps(const struct run *run, struct step_watch *watch) {
-    FOR_ADDITIONS(it, search_additions, watch_steps) {
+    FOR_ADDITIONS(it, wording_additions, watch_steps) {
         (*it)->watch_steps(run, watch);
     }
 }

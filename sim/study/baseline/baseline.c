@@ -3,6 +3,7 @@
 #include "sim/base/memory.h"
 #include "sim/measure/direction.h"
 #include "sim/measure/metric.h"
+#include "sim/measure/metric_name.h"
 #include "sim/scenario/cases.h"
 #include "sim/scenario/designs.h"
 #include "sim/scenario/results.h"
@@ -318,7 +319,7 @@ static bool is_noticed(const char *metric) {
     while (last > metric && strchr("./", last[-1]) == NULL) {
         last--;
     }
-    const bool is_rate = strstr(metric, ".share.mean") != NULL; /* each sample may be 0 or 1 */
+    const bool is_rate = metric_ends_with(metric, METRIC_SHARE, METRIC_MEAN); /* each sample may be 0 or 1 */
     const bool is_redundant = !is_rate && text_has_word("sum mean min p90 p999 max throughput nines mtbf mttr", last);
     return direction_is_noticed(metric) && (!is_redundant || metric_is_usual(metric));
 }
@@ -333,10 +334,10 @@ bool baseline_is_usual(const char *metric, const char *window) {
     if (strcmp(metric, "messages_per_op") == 0) {
         return text_has_word("all " WINDOW_NORMAL, window);
     }
-    if (phrase_ends_with(metric, "election.time.max")) {
+    if (metric_is_longest_election(metric, METRIC_TIME)) {
         return true;
     }
-    if (phrase_ends_with(metric, "election.leaderless.max")) { /* unlike a first commit, it waits for no retry */
+    if (metric_is_longest_election(metric, METRIC_LEADERLESS)) { /* unlike a first commit, it waits for no retry */
         return strcmp(window, "all") == 0;
     }
     return is_noticed(metric) || text_has_word(FAN_OUT_METRICS, metric);

@@ -3,6 +3,7 @@
  * Likewise, a run of a feed has only a few posts by celebrities, or none. */
 #include "sim/study/baseline/baseline.h"
 
+#include "sim/measure/metric_name.h"
 #include "sim/run/words/phrase.h"
 #include "sim/statistics/statistics.h"
 #include "sim/study/sweep/points.h"
@@ -21,7 +22,7 @@ static bool is_failover(const struct point_metric *metric) {
     if (record_is_of_table(metric->window)) {
         return strcmp(metric->name, "outage.longest") == 0;
     }
-    return phrase_ends_with(metric->name, "election.time.max") && strcmp(metric->window, "all") == 0;
+    return metric_is_longest_election(metric->name, METRIC_TIME) && strcmp(metric->window, "all") == 0;
 }
 
 static uint64_t seeds_for(const struct point_metric *metric) {

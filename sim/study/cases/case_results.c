@@ -4,6 +4,7 @@
 #include "sim/evaluate/seed_sensitivity.h"
 #include "sim/judge/durability.h"
 #include "sim/measure/cut_off.h"
+#include "sim/measure/metric_name.h"
 #include "sim/report/expectation.h"
 #include "sim/report/findings/missing.h"
 #include "sim/report/goals.h"
@@ -197,23 +198,23 @@ static struct phrase read_expectation(const struct run *run, const struct run_ex
 }
 
 /* What the clients lack after a loss; "": it is not known. */
-static struct phrase find_cause_of_stop(const struct run *run, const struct run_account *account) {
+static struct phrase find_cause_of_stop(const struct run *run, const struct run_report *report) {
     static const enum finding_kind causes[] = {FINDING_REGION_DOWN, FINDING_WRITES_DOWN, FINDING_READS_DOWN,
                                                FINDING_FULL};
     struct phrase cause = {""};
-    for (int kind = OUTAGE_OF_ALL; kind >= 0 && account->cells.period_count > 1 && cause.text[0] == '\0'; kind--) {
-        const struct outage *outage = &account->cells.periods[1].outages[kind];
+    for (int kind = OUTAGE_OF_ALL; kind >= 0 && report->cells.period_count > 1 && cause.text[0] == '\0'; kind--) {
+        const struct outage *outage = &report->cells.periods[1].outages[kind];
         cause = outage->length_s >= OUTAGE_S ? missing_in_outage(run, outage, kind) : cause;
     }
     for (size_t i = 0; i < sizeof causes / sizeof causes[0] && cause.text[0] == '\0'; i++) {
-        const struct run_finding *finding = findings_find(&account->findings, causes[i]);
+        const struct run_finding *finding = findings_find(&report->findings, causes[i]);
         cause = finding != NULL ? finding->detail : cause;
     }
     return cause;
 }
 
 /* What fails the run, apart from its expectations. */
-static struct phrase read_rest(const struct run *run, const struct run_account *account, struct case_result *result) {
+static struct phrase read_rest(const struct run *run, const struct run_report *report, struct case_result *result) {
     result->verdict = VERDICT_VIOLATED;
     show(result, "no");
     for (const struct run_check *it = run->result->checks; it < run->result->checks + run->result->check_count; it++) {
@@ -221,14 +222,14 @@ static struct phrase read_rest(const struct run *run, const struct run_account *
             return phrase_of("%s is violated", it->label);
         }
     }
-    if (account_failure(account) != NULL) {
-        return finding_words(account_failure(account));
+    if (run_report_first_failure(report) != NULL) {
+        return finding_words(run_report_first_failure(report));
     }
     bool is_explained = result_verdict(run->result) == VERDICT_HOLDS;
     for (uint32_t i = 0; i < run->result->expectation_count; i++) {
         is_explained |= run->result->expectations[i].verdict == result_verdict(run->result);
     }
-    const struct run_finding *doubt = findings_find_doubt(&account->findings);
+    const struct run_finding *doubt = findings_find_doubt(&report->findings);
     result->verdict = is_explained ? VERDICT_HOLDS : result_verdict(run->result);
     result->strain = -BEYOND_ALL;
     show(result, is_explained ? "yes" : "unknown");
@@ -236,7 +237,7 @@ static struct phrase read_rest(const struct run *run, const struct run_account *
 }
 
 void case_results_take(const struct scenario *design, const struct scenario_case *which, const struct run *run,
-                       const struct run_account *account, struct text *out) {
+                       const struct run_report *report, struct text *out) {
     for (uint32_t i = 0; i <= run->result->expectation_count; i++) {
         struct case_result result = {.expectation = RESULT_OF_REST,
                                      .own_expectation = RESULT_OF_REST,
@@ -252,11 +253,11 @@ void case_results_take(const struct scenario *design, const struct scenario_case
             why = read_expectation(run, judged, &result);
             if (result.part == PART_RTO && result.verdict == VERDICT_VIOLATED &&
                 !reason_is_loss_of_all_copies(&judged->reason)) {
-                const struct phrase cause = find_cause_of_stop(run, account);
+                const struct phrase cause = find_cause_of_stop(run, report);
                 why = cause.text[0] != '\0' ? phrase_of("%s: %s", why.text, cause.text) : why;
             }
         } else {
-            why = read_rest(run, account, &result);
+            why = read_rest(run, report, &result);
             for (uint32_t system = 0; system < run->scenario->system_count && result.gap.text[0] == '\0'; system++) {
                 result.gap = product_gaps_words(run, system, 0);
             }
@@ -279,16 +280,16 @@ uint64_t case_results_run(const struct scenario *design, const struct scenario_c
     struct scenario *scenario = cases_derive(design, which, seed, NULL);
     assert(scenario != NULL);     /* the reader has checked the requirements */
     scenario->is_changed = false; /* every expectation is a goal */
-    struct run_account *account = memory_new(1, sizeof *account);
-    const struct run_options options = {.is_one_of_many = true, .is_lean = true};
+    struct run_report *report = memory_new(1, sizeof *report);
+    const struct run_options options = {.keep = KEEP_ONLY_METRICS, .checks = CHECKS_DEFER_SOMETIMES};
     /* The healthy case is a loss's control run. */
     const struct evaluation_plan plan = {.control = which->kind == CASE_LOSS ? CONTROL_NEVER : CONTROL_IF_AFFORDABLE};
     struct run *run = evaluate(scenario, &options, &plan);
-    run_report_take(run, NULL, account);
+    run_report_take(run, NULL, report);
     const uint64_t events = run->events;
-    case_results_take(design, which, run, account, out);
+    case_results_take(design, which, run, report, out);
     run_free(run);
-    free(account);
+    free(report);
     scenario_free(scenario);
     return events;
 }
@@ -296,9 +297,8 @@ uint64_t case_results_run(const struct scenario *design, const struct scenario_c
 /* A request of the goal's kind and clients that took this long; UINT32_MAX: there is none, as for a mean. */
 static uint32_t find_request(const struct run *run, const struct expectation *goal, double time_s) {
     const struct history *history = load_history(run->load);
-    const char *slash = strchr(goal->subject, '/');
     uint32_t kind = OPERATION_COUNT;
-    metric_find(slash != NULL ? slash + 1 : goal->subject, &kind);
+    metric_find(metric_name_of(goal->subject).own, &kind);
     for (uint32_t i = 0; i < history->count; i++) {
         const struct operation *it = &history->operations[i];
         if (it->kind == kind && measures_is_served(run->measures, it) &&
@@ -315,7 +315,7 @@ static struct phrase leader_words(const struct run *run) {
     const struct scenario *scenario = run->scenario;
     const struct system_config *system = &scenario->systems[scenario->workloads[0].target];
     const node_id leader = cluster_leader(run->cluster, scenario->workloads[0].target);
-    if (!luck_places_leader(scenario) || scenario->fault_count > 0 || leader == NODE_NONE || system->regions == NULL) {
+    if (!seeds_place_leader(scenario) || scenario->fault_count > 0 || leader == NODE_NONE || system->regions == NULL) {
         return (struct phrase){""};
     }
     return phrase_of("if the leader is elected in %s, ",
@@ -333,7 +333,7 @@ void case_results_explain(const struct scenario *design, struct case_result *res
         assert(index < count);
     }
     struct scenario *scenario = cases_derive(design, &cases[index], result->seed, NULL);
-    struct run *run = evaluate(scenario, &(struct run_options){.skips_claims = true}, &evaluation_of_rows);
+    struct run *run = evaluate(scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS}, &evaluation_of_rows);
     const struct expectation *goal = &scenario->expectations[result->own_expectation];
     const uint32_t request = find_request(run, goal, result->value);
     struct text sum = {0};

@@ -29,7 +29,7 @@ struct case_result {
 
 /* Appends a struct case_result to `out` for each expectation of a concluded run of this case, and one for the rest. */
 void case_results_take(const struct scenario *design, const struct scenario_case *which, const struct run *run,
-                       const struct run_account *account, struct text *out);
+                       const struct run_report *report, struct text *out);
 
 /* Runs the case for them. Returns the number of its events. */
 uint64_t case_results_run(const struct scenario *design, const struct scenario_case *which, uint64_t seed,

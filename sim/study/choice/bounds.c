@@ -1,6 +1,7 @@
 #include "sim/study/choice/bounds.h"
 
 #include "sim/judge/pacelc.h"
+#include "sim/measure/metric_name.h"
 #include "sim/study/choice/home_candidates.h"
 
 #include <math.h>
@@ -231,9 +232,10 @@ struct goal_subject {
 static bool find_subject(const struct search_problem *problem, const struct expectation *goal,
                          struct goal_subject *subject) {
     const struct scenario *scenario = problem->sample;
-    const char *slash = strchr(goal->subject, '/'), *name = slash != NULL ? slash + 1 : goal->subject;
-    const bool is_read = strncmp(name, "read.", strlen("read.")) == 0;
-    if (goal->kind != EXPECT_METRIC || (!is_read && strncmp(name, "write.", strlen("write.")) != 0) ||
+    const struct metric_name metric = metric_name_of(goal->subject);
+    const char *name = metric.own;
+    const bool is_read = metric.first == METRIC_READ;
+    if (goal->kind != EXPECT_METRIC || (!is_read && metric.first != METRIC_WRITE) ||
         goal->scope.keys == SCOPE_KEYS_OF_HOME) {
         return false;
     }
@@ -242,8 +244,7 @@ static bool find_subject(const struct search_problem *problem, const struct expe
                                      .is_steady = scenario->phase_count == 0};
     for (const struct workload_config *it = scenario->workloads; it < scenario->workloads + scenario->workload_count;
          it++) {
-        const size_t length = strlen(it->name);
-        if (slash == NULL || (slash == goal->subject + length && strncmp(goal->subject, it->name, length) == 0)) {
+        if (metric.owner_length == 0 || metric_is_owned_by(goal->subject, it->name)) {
             search_add_rates(problem, it, it->mix[is_read ? OP_READ : OP_WRITE], subject->rates);
             subject->is_steady &= it->arrivals != ARRIVALS_CLOSED && it->ramp_count == 0 &&
                                   it->from <= scenario->warmup && it->until >= scenario->duration;
@@ -345,7 +346,7 @@ static double most_availability(const struct scenario *scenario, const struct ex
 }
 
 static bool limits_latency(const struct expectation *goal, const struct goal_subject *subject) {
-    return goal->has_high && strncmp(subject->figure, "latency.", strlen("latency.")) == 0;
+    return goal->has_high && metric_name_of(subject->figure).first == METRIC_LATENCY;
 }
 
 static bool limits_availability(const struct scenario *scenario, const struct expectation *goal,

@@ -256,7 +256,7 @@ struct choice_row *choice_add_row(struct choice *choice, const char *name, const
         }
     }
     row->has_latency_goal = goals_limit_latency(scenario);
-    row->has_lucky_leader = luck_places_leader(scenario);
+    row->has_lucky_leader = seeds_place_leader(scenario);
     add_goals(row, scenario);
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
         choice->is_closed = choice->is_closed || scenario->workloads[i].arrivals == ARRIVALS_CLOSED;
@@ -293,20 +293,20 @@ void choice_add_run(struct choice_row *row, uint64_t seed, const struct run_figu
     for (; at > 0 && row->seeds[at - 1].seed > seed; at--) {
         row->seeds[at] = row->seeds[at - 1];
     }
-    const size_t bytes = offsetof(struct run_figures, account.findings) + findings_bytes(&figures->account.findings);
+    const size_t bytes = offsetof(struct run_figures, report.findings) + findings_bytes(&figures->report.findings);
     row->seeds[at] = (struct seed_figures){seed, memcpy(memory_new(bytes, 1), figures, bytes)};
 }
 
-void choice_add_account(struct choice_row *row, uint64_t seed, const struct run_account *account) {
+void choice_add_report(struct choice_row *row, uint64_t seed, const struct run_report *report) {
     struct run_figures *figures = memory_new(1, sizeof *figures);
-    figures->account = *account;
+    figures->report = *report;
     choice_add_run(row, seed, figures);
     free(figures);
 }
 
-struct choice *choice_of_run(const struct run *run, const struct run_account *account) {
+struct choice *choice_of_run(const struct run *run, const struct run_report *report) {
     struct choice *choice = choice_new(1);
-    choice_add_account(choice_add_row(choice, run->scenario->title, run->scenario), run->seed, account);
+    choice_add_report(choice_add_row(choice, run->scenario->title, run->scenario), run->seed, report);
     choice_pool(choice, run->seed);
     return choice;
 }
@@ -322,9 +322,9 @@ struct finding_groups choice_group_findings(const struct choice *choice) {
 void choice_run(struct scenario *scenario, uint64_t seed, const struct choice_setting *setting,
                 struct run_figures *figures) {
     scenario->seed = seed;
-    struct run *run = evaluate(scenario, &(struct run_options){.is_one_of_many = true, .is_compared = true},
+    struct run *run = evaluate(scenario, &(struct run_options){.checks = CHECKS_DEFER_SOMETIMES | CHECKS_TRADE_OFFS},
                                &(struct evaluation_plan){.setting = setting, .measures_periods = true});
-    run_report_take(run, NULL, &figures->account);
+    run_report_take(run, NULL, &figures->report);
     run_figures_measure(run, true, figures);
     run_free(run);
 }
@@ -352,7 +352,7 @@ static double share_of(double part, double whole) {
 }
 
 static const struct period_cells *period_of(const struct choice_row *row, uint32_t run, uint32_t period) {
-    return &row->seeds[run].figures->account.cells.periods[period];
+    return &row->seeds[run].figures->report.cells.periods[period];
 }
 
 /* The median over the runs of the double at `offset` in their periods; NAN if failures reach it. */
@@ -624,12 +624,12 @@ static void pool_verdicts(struct choice_row *row) {
     for (uint32_t i = 0; i < row->runs; i++) {
         const struct run_figures *figures = row->seeds[i].figures;
         pacelc_pool(&evidence, &figures->evidence);
-        findings_pool(&row->findings, &figures->account.findings);
+        findings_pool(&row->findings, &figures->report.findings);
         row->covered_loss_runs += figures->covered_loss == VERDICT_VIOLATED;
         row->doubted_loss_runs += figures->covered_loss == VERDICT_INCONCLUSIVE;
-        row->cost += figures->account.cost / row->runs;
-        row->first_share += figures->account.cells.first_share / row->runs;
-        row->stale_at_most = fmax(row->stale_at_most, figures->account.cells.stale_at_most);
+        row->cost += figures->report.cost / row->runs;
+        row->first_share += figures->report.cells.first_share / row->runs;
+        row->stale_at_most = fmax(row->stale_at_most, figures->report.cells.stale_at_most);
         if (figures->failure.text[0] != '\0' && row->failed_runs++ == 0) {
             row->failure = figures->failure;
         }

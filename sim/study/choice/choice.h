@@ -152,9 +152,10 @@ void choice_pool(struct choice *choice, uint64_t last_seed);
 void choice_run(struct scenario *scenario, uint64_t seed, const struct choice_setting *setting,
                 struct run_figures *figures);
 
-/* A choice whose only row is one run, which may be lean. Add further rows with choice_add_account, and pool them. */
-struct choice *choice_of_run(const struct run *run, const struct run_account *account);
-void choice_add_account(struct choice_row *row, uint64_t seed, const struct run_account *account);
+/* A choice whose only row is one run, which may be streaming. Add further rows with choice_add_report, and pool them.
+ */
+struct choice *choice_of_run(const struct run *run, const struct run_report *report);
+void choice_add_report(struct choice_row *row, uint64_t seed, const struct run_report *report);
 
 bool choice_has_idle_fault(const struct choice *choice); /* a stated fault hits a place in which no design has a node */
 struct finding_groups choice_group_findings(const struct choice *choice); /* of all rows */

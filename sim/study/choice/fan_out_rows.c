@@ -179,7 +179,7 @@ struct phrase fan_out_cell(const struct choice *choice, const struct choice_row 
 /* ---- Pooling ---- */
 
 static const struct fan_out_figures *figures_of(const struct choice_row *row, uint32_t run) {
-    return &row->seeds[run].figures->account.cells.fan_out;
+    return &row->seeds[run].figures->report.cells.fan_out;
 }
 
 /* The runs' values of the double at `offset`, without NAN, ascending. Returns their number. */

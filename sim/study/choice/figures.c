@@ -7,7 +7,7 @@
 
 /* The letter for normal operation comes from the run without faults, as the table's staleness does. */
 static void add_label(struct run *run, uint32_t system, struct run_figures *figures) {
-    struct run_cells *cells = &figures->account.cells;
+    struct run_cells *cells = &figures->report.cells;
     figures->evidence = pacelc_of_run(run, system)->evidence;
     figures->evidence.reads = cells->periods[NORMAL_PERIOD].stale.reads;
     figures->evidence.stale_reads = cells->periods[NORMAL_PERIOD].stale.stale;
@@ -30,10 +30,10 @@ static struct phrase find_failure(const struct run *run) {
     return phrase_of("%s", check != NULL ? check->label : "");
 }
 
-static enum verdict find_covered_loss(const struct run *run, const struct run_account *account) {
-    const struct run_finding *loss = findings_find(&account->findings, FINDING_WRITES_LOST);
-    for (uint32_t i = 0; i < account->cells.period_count; i++) {
-        if (account->cells.periods[i].lost_writes > 0) {
+static enum verdict find_covered_loss(const struct run *run, const struct run_report *report) {
+    const struct run_finding *loss = findings_find(&report->findings, FINDING_WRITES_LOST);
+    for (uint32_t i = 0; i < report->cells.period_count; i++) {
+        if (report->cells.periods[i].lost_writes > 0) {
             return VERDICT_HOLDS;
         }
     }
@@ -51,10 +51,10 @@ static enum verdict find_covered_loss(const struct run *run, const struct run_ac
 
 void run_figures_measure(struct run *run, bool with_label, struct run_figures *figures) {
     const uint32_t system = run_called_system(run, 0);
-    memset(figures, 0, offsetof(struct run_figures, account));
+    memset(figures, 0, offsetof(struct run_figures, report));
     figures->failure = find_failure(run);
     if (with_label) {
-        figures->covered_loss = find_covered_loss(run, &figures->account);
+        figures->covered_loss = find_covered_loss(run, &figures->report);
     }
     if (with_label && system != UINT32_MAX) {
         add_label(run, system, figures);
@@ -62,7 +62,7 @@ void run_figures_measure(struct run *run, bool with_label, struct run_figures *f
 }
 
 void run_figures_of_lean(struct run *run, struct run_figures *figures) {
-    memset(figures, 0, offsetof(struct run_figures, account));
+    memset(figures, 0, offsetof(struct run_figures, report));
     figures->failure = find_failure(run);
     if (run_has_partition(run) && run_called_system(run, 0) != UINT32_MAX) {
         figures->evidence = pacelc_of_run(run, run_called_system(run, 0))->evidence;

@@ -1,6 +1,7 @@
 /* What a search is about: the user's clients, goals and limits, and the regions that may get nodes. */
 #include "sim/analysis/survival/survival.h"
 #include "sim/base/memory.h"
+#include "sim/check/consistency/pacelc.h"
 #include "sim/run/checks/claimed.h"
 #include "sim/scenario/cases.h"
 #include "sim/scenario/derive.h"
@@ -158,7 +159,7 @@ static void find_demands(struct search_problem *problem) {
                 text_has_word("linearizable read.stale.share read.staleness.max", goal->subject);
             problem->demands_durability |= text_has_word("no-lost-writes write.lost", goal->subject);
         } else if (goal->kind == EXPECT_PACELC) {
-            problem->demands_freshness |= strstr(goal->subject, "EC") != NULL;
+            problem->demands_freshness |= pacelc_label_parts(goal->subject).is_consistent_else;
         }
     }
     problem->loses_no_write |= problem->demands_durability && problem->failover > 0;

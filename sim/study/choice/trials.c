@@ -3,6 +3,7 @@
 #include "sim/judge/rules/rules.h"
 #include "sim/judge/vacuous.h"
 #include "sim/measure/metric.h"
+#include "sim/measure/metric_name.h"
 #include "sim/measure/time/interval.h"
 #include "sim/report/reasons.h"
 #include "sim/scenario/places/regions.h"
@@ -29,9 +30,8 @@ static bool hides_outage(const struct run *run, const struct expectation *goal, 
     struct window own;
     struct interval interval;
     const struct window *window = run_expectation_window(run, goal, &own, &interval);
-    const int prefix = (int)(strstr(goal->subject, "latency.") - goal->subject);
-    const struct phrase metric = phrase_of("%.*savailability", prefix, goal->subject),
-                        silence = phrase_of("%.*soutage.longest", prefix, goal->subject);
+    const struct metric_sibling metric = metric_with_quantity(goal->subject, "availability"),
+                                silence = metric_with_quantity(goal->subject, "outage.longest");
     const sim_time end = fault->end < run->ended ? fault->end : run->ended;
     const double most = 0.75; /* of the time, without a success */
     const sim_time middle = fault->start + (end - fault->start) / 2;
@@ -43,8 +43,8 @@ static bool hides_outage(const struct run *run, const struct expectation *goal, 
         if (part.until < part.from + SHORTEST_OUTAGE) {
             continue;
         }
-        if ((measures_value(run->measures, metric.text, &own_part, &served) && served < 1 - PACELC_AVAILABLE_AT) ||
-            (measures_value(run->measures, silence.text, &own_part, &silent_s) &&
+        if ((measures_value(run->measures, metric.name, &own_part, &served) && served < 1 - PACELC_AVAILABLE_AT) ||
+            (measures_value(run->measures, silence.name, &own_part, &silent_s) &&
              silent_s > most * (double)(part.until - part.from) / 1e9)) {
             return true;
         }
@@ -90,7 +90,7 @@ static uint64_t find_any_outages(const struct run *run) {
 static uint64_t find_survived(const struct search_problem *problem, const struct candidate *candidate) {
     struct scenario *scenario = candidate_scenario(problem, candidate, NULL);
     assert(scenario != NULL); /* its variant is valid */
-    struct run *run = evaluate(scenario, &(struct run_options){.is_one_of_many = true}, &evaluation_of_rows);
+    struct run *run = evaluate(scenario, &(struct run_options){.checks = CHECKS_DEFER_SOMETIMES}, &evaluation_of_rows);
     uint64_t outages = find_any_outages(run);
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {
         outages |= find_outages(run, &scenario->expectations[i]);
@@ -137,9 +137,9 @@ static uint64_t find_unserved_goals(const struct search_problem *problem, const 
     uint64_t goals = 0;
     for (uint32_t i = 0; i < run->result->expectation_count && i < 64; i++) {
         const struct expectation *goal = run->result->expectations[i].expectation;
-        if (goal->kind != EXPECT_METRIC || !goal->has_low || !phrase_ends_with(goal->subject, "availability") ||
-            strchr(goal->subject, '/') != NULL || !run->result->expectations[i].has_value ||
-            !expectation_allows(goal, run->result->expectations[i].value)) {
+        if (goal->kind != EXPECT_METRIC || !goal->has_low ||
+            metric_name_of(goal->subject).last != METRIC_AVAILABILITY || metric_has_owner(goal->subject) ||
+            !run->result->expectations[i].has_value || !expectation_allows(goal, run->result->expectations[i].value)) {
             continue;
         }
         for (uint32_t column = 0; column < problem->setting.region_count; column++) {
@@ -170,12 +170,12 @@ enum trial_kind {
 };
 
 static struct run *execute(const struct search_problem *problem, const struct scenario *scenario, enum trial_kind kind,
-                           struct run_account *account) {
+                           struct run_report *report) {
     const struct evaluation_plan plan = {.setting = &problem->setting,
                                          .control = kind == TRIAL_CUT ? CONTROL_NEVER : CONTROL_IF_AFFORDABLE,
                                          .measures_periods = kind == TRIAL_SHOWN};
-    struct run *run = evaluate(scenario, &(struct run_options){.is_one_of_many = true}, &plan);
-    run_report_take(run, NULL, account);
+    struct run *run = evaluate(scenario, &(struct run_options){.checks = CHECKS_DEFER_SOMETIMES}, &plan);
+    run_report_take(run, NULL, report);
     return run;
 }
 
@@ -185,7 +185,7 @@ static double run_once(const struct search_problem *problem, struct scenario *sc
     assert(scenario != NULL); /* its variant is valid, and a placement cannot change that */
     scenario->seed = seed;
     const bool with_label = kind == TRIAL_SHOWN;
-    struct run *run = execute(problem, scenario, kind, &figures->account);
+    struct run *run = execute(problem, scenario, kind, &figures->report);
     const struct expectation *hollow = find_hollow_goal(problem, run);
     const bool has_no_goals = scenario->expectation_count == 0 && result_missing_evidence(run->result) != NULL;
     const bool misses_nothing = result_verdict(run->result) == VERDICT_HOLDS || has_no_goals;
@@ -196,8 +196,8 @@ static double run_once(const struct search_problem *problem, struct scenario *sc
         result->missed_goals |= (uint64_t)(run->result->expectations[i].verdict != VERDICT_HOLDS) << i;
     }
     run_figures_measure(run, with_label, figures);
-    if (figures->failure.text[0] == '\0' && account_failure(&figures->account) != NULL) {
-        figures->failure = finding_words(account_failure(&figures->account));
+    if (figures->failure.text[0] == '\0' && run_report_first_failure(&figures->report) != NULL) {
+        figures->failure = finding_words(run_report_first_failure(&figures->report));
     }
     if (hollow != NULL && result_verdict(run->result) == VERDICT_HOLDS) {
         figures->failure = phrase_of("%s holds only because all its requests fail during a fault", hollow->subject);
@@ -212,13 +212,13 @@ static double run_once(const struct search_problem *problem, struct scenario *sc
         miss += unserved != 0;
     }
     const bool is_scored = kind == TRIAL_SCORED || kind == TRIAL_SHOWN;
-    const char *failing = is_scored ? find_failing_home(problem, &figures->account.cells) : NULL;
+    const char *failing = is_scored ? find_failing_home(problem, &figures->report.cells) : NULL;
     if (failing != NULL && miss == 0 && goals_limit_latency(scenario)) {
         figures->failure = phrase_of("requests from %s fail without a fault, and a latency leaves them out", failing);
         miss = 1;
     }
     if (with_label && result_verdict(run->result) == VERDICT_HOLDS && figures->failure.text[0] != '\0') {
-        findings_add(&figures->account.findings,
+        findings_add(&figures->report.findings,
                      &(struct run_finding){.fact.kind = FINDING_VIOLATED, .subject = figures->failure});
     }
     if (failing != NULL || (is_scored && (find_any_outages(run) & problem->survivable_faults) != 0)) {
@@ -248,7 +248,7 @@ static struct run *run_first_of(const struct search_problem *problem, bool has_l
     const struct candidate spread = placements_spread(problem, candidate->variant);
     *scenario = candidate_scenario(problem, &spread, NULL);
     (*scenario)->seed = seed;
-    return evaluate(*scenario, &(struct run_options){.is_one_of_many = true}, &evaluation_of_rows);
+    return evaluate(*scenario, &(struct run_options){.checks = CHECKS_DEFER_SOMETIMES}, &evaluation_of_rows);
 }
 
 /* Why a goal is inconclusive, and what would help. */
@@ -299,7 +299,7 @@ void trial_goals(const struct search_problem *problem, const struct candidate *c
     struct run_figures figures;
     const double miss =
         run_once(problem, candidate_scenario(problem, candidate, NULL), seed, TRIAL_SCORED, result, &figures);
-    const struct period_cells *normal = &figures.account.cells.periods[NORMAL_PERIOD];
+    const struct period_cells *normal = &figures.report.cells.periods[NORMAL_PERIOD];
     add_miss(result, miss, figures.failure);
     for (enum access access = ACCESS_READ; access < ACCESS_COUNT; access++) {
         double times[SEARCH_MOST_HOMES] = {0};
@@ -420,7 +420,7 @@ void trial_cuts(const struct search_problem *problem, const struct candidate *ca
             add_miss(result, miss,
                      phrase_of("%s, while %s is cut off", figures.failure.text,
                                region_place(&problem->sample->network, cut)));
-            const double share = judge_cut(problem, candidate, &figures.account.cells.periods[1], cut, result);
+            const double share = judge_cut(problem, candidate, &figures.report.cells.periods[1], cut, result);
             served += has_clients ? share : 0;
             result->most_lost = fmax(result->most_lost, 1 - share);
         }

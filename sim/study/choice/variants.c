@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/format/json.h"
+#include "sim/measure/metric_name.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -46,8 +47,9 @@ static sim_time allowed_staleness(const struct scenario *scenario) {
         if (goal->kind == EXPECT_CHECK && strcmp(goal->subject, "bounded-staleness") == 0 && goal->within > 0) {
             return goal->within < 3600 * SIM_SECOND ? goal->within : 3600 * SIM_SECOND; /* the longest bound */
         }
-        if (goal->kind == EXPECT_METRIC && strstr(goal->subject, "read.staleness.") != NULL && goal->has_high &&
-            goal->high >= 0.001 && goal->high <= 3600) {
+        if (goal->kind == EXPECT_METRIC && metric_name_of(goal->subject).first == METRIC_READ &&
+            metric_has_word(goal->subject, METRIC_STALENESS) && goal->has_high && goal->high >= 0.001 &&
+            goal->high <= 3600) {
             return (sim_time)(goal->high * 1e6) * SIM_MICROSECOND;
         }
     }

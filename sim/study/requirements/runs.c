@@ -25,7 +25,7 @@ struct requirement_runs requirement_runs_list(struct scenario *const *designs, u
         add_cases(&runs, designs[i % design_count], i % design_count, first_seed + i / design_count);
     }
     for (uint32_t row = 0; row < design_count && seed_count == 0; row++) {
-        const struct luck_seeds others = luck_find_other_leaders(designs[row], first_seed, count);
+        const struct other_seeds others = seeds_with_other_leaders(designs[row], first_seed, count);
         for (uint32_t i = 0; i < others.count; i++) {
             add_cases(&runs, designs[row], row, others.items[i]);
         }

@@ -94,8 +94,7 @@ void requirement_columns_fill(struct requirement_table *table) {
         } else if (goal.kind == EXPECT_CHECK) {
             column->name = phrase_of("%s%s", goal.subject, goal.is_violated ? " is violated" : "");
         } else if (goal.kind == EXPECT_LOAD) {
-            column->name =
-                phrase_of(phrase_ends_with(goal.subject, "x") ? "%s the load" : "a load of %s", goal.subject);
+            column->name = phrase_of(!goal.is_rate ? "%s the load" : "a load of %s", goal.subject);
             column->limit = phrase_of("same limits");
             column->meaning = phrase_of("the bounds on latency and availability also hold at a load of %s, and no "
                                         "backlog grows; the cell shows the figure that is closest to its limit",

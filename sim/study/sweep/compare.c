@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/measure/metric.h"
+#include "sim/measure/metric_name.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -102,15 +103,12 @@ bool compare_metric(const struct design *designs, uint32_t count, const char *me
 /* The share of a design's runs in which failures reach a latency, which then has no value. `valued` is the rest. */
 static bool find_endless_share(const struct design *design, const char *metric, const char *window, uint64_t valued,
                                double *share, struct text *error) {
-    const char *latency = strstr(metric, ".latency.");
     struct series asked = {0};
-    char name[256];
     *share = 0;
-    if (latency == NULL) {
+    if (!metric_is_latency_of_kind(metric)) {
         return true;
     }
-    snprintf(name, sizeof name, "%.*s.availability", (int)(latency - metric), metric);
-    const bool is_good = read_series(design, name, window, &asked, error);
+    const bool is_good = read_series(design, metric_with_quantity(metric, "availability").name, window, &asked, error);
     if (asked.count > valued) {
         *share = 1 - (double)valued / (double)asked.count;
     }

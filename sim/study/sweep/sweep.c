@@ -70,7 +70,8 @@ static enum rerun_end find_unchanged(void *context, const struct run *changed, c
         unchanged->is_read = true;
         unchanged->scenario = scenario_unchanged(changed->scenario, NULL);
         if (unchanged->scenario != NULL) {
-            unchanged->run = evaluate(unchanged->scenario, &(struct run_options){.is_lean = true, .skips_claims = true},
+            unchanged->run = evaluate(unchanged->scenario,
+                                      &(struct run_options){.keep = KEEP_ONLY_METRICS, .checks = CHECKS_NO_CLAIMS},
                                       &evaluation_of_rows);
         }
     }
@@ -86,8 +87,8 @@ static void forget_unchanged(struct unchanged *unchanged) {
 
 static void write_run(const struct sweep_options *sweep, struct scenario *scenario, uint64_t point, uint64_t seed,
                       struct unchanged *unchanged, struct text *out) {
-    struct run_options options = {.is_one_of_many = true,
-                                  .is_lean = sweep->extra == NULL && sweep->attachment == NULL,
+    struct run_options options = {.keep = sweep->extra == NULL && sweep->attachment == NULL ? KEEP_ONLY_METRICS : 0,
+                                  .checks = CHECKS_DEFER_SOMETIMES,
                                   .metrics = sweep->kept != NULL ? sweep->kept : sweep->metrics};
     scenario->seed = seed; /* the seed affects nothing else in the scenario */
     struct evaluation_plan plan = {.skips_findings = !sweep->has_findings && !rules_need_analysis(scenario),
@@ -98,24 +99,24 @@ static void write_run(const struct sweep_options *sweep, struct scenario *scenar
         sweep->attachment->adjust(sweep->attachment->context, &options, &plan);
     }
     struct run *run = evaluate(scenario, &options, &plan);
-    struct run_account *account = NULL;
+    struct run_report *report = NULL;
     if (sweep->attachment != NULL) {
         sweep->attachment->write(sweep->attachment->context, run, out);
     }
     point_write(run, point, sweep->kept, sweep->extra, out);
     if (sweep->attachment == NULL && sweep->has_findings) {
-        account = memory_new(1, sizeof *account);
-        run_report_take(run, NULL, account);
-        point_write_findings(&account->findings, out);
+        report = memory_new(1, sizeof *report);
+        run_report_take(run, NULL, report);
+        point_write_findings(&report->findings, out);
         if (sweep->has_cells) {
-            point_write_cells(&account->cells, out);
+            point_write_cells(&report->cells, out);
         }
         if (sweep->is_by_region) {
-            point_write_table(scenario, &account->cells, out);
-            point_write_authors(scenario, &account->cells, out);
+            point_write_table(scenario, &report->cells, out);
+            point_write_authors(scenario, &report->cells, out);
         }
     }
-    free(account);
+    free(report);
     if (sweep->is_by_region) {
         point_write_regions(run, out);
     }

@@ -105,7 +105,7 @@ static bool try_text(const char *text, size_t size) {
         abort();
     }
     if (scenario != NULL && scenario->endpoint_count < 1000) {
-        struct run *run = evaluation_begin(scenario, &(struct run_options){.keep_probes = true}, &evaluation_of_rows);
+        struct run *run = evaluation_begin(scenario, &(struct run_options){.keep = KEEP_STEPS}, &evaluation_of_rows);
         run_advance(run, scenario->duration, MOST_EVENTS);
         evaluation_finish(run);
         for (uint32_t i = 0; i < measures_metric_count(run->measures); i++) {

@@ -27,7 +27,7 @@ struct shown {
 static struct shown run_with(const char *set) {
     const struct model_list models = {model_registry, model_registry_count};
     const struct scenario_options reading = {.models = &models, .sets = &set, .set_count = set != NULL};
-    const struct run_options running = {.keep_probes = true};
+    const struct run_options running = {.keep = KEEP_STEPS};
     struct text errors = {0};
     struct shown shown = {.scenario = scenario_parse(text, strlen(text), "t.json", &reading, &errors)};
     ck_assert_msg(shown.scenario != NULL, "%s", errors.bytes);

@@ -87,7 +87,7 @@ static struct shown *show(const char *text, const char *set, const char *other_s
     ck_assert_ptr_nonnull(shown);
     shown->loaded = loaded_run_new(read_with(text, set, other_set), &(struct run_options){0});
     shown->board = board_of(shown->loaded->run, shown->loaded->facts, &shown->loaded->readings);
-    shown->outcome = run_outcome_of(shown->loaded->run, &shown->loaded->account.cells, &shown->board.course);
+    shown->outcome = run_outcome_of(shown->loaded->run, &shown->loaded->report.cells, &shown->board.course);
     struct json_writer json = writer_of(shown);
     board_put_run(&shown->board, shown->outcome, before != NULL ? before->outcome : NULL, &json);
     return shown;
@@ -128,7 +128,7 @@ START_TEST(an_overload_is_never_good) {
 }
 END_TEST
 
-START_TEST(the_missed_goal_leads_with_its_number_and_occasion) {
+START_TEST(the_missed_goal_leads_with_its_number_and_suspected_cause) {
     struct shown *it = show(server, "faults=[{\"at\": \"4.99s\", \"for\": \"5s\", \"refuse\": \"api\"}]",
                             "expect=[{\"metric\": \"request.availability\", \"at_least\": 0.9}]", NULL);
     ck_assert_str_eq(words_at(it, "sentence.lead"), "25% of the requests fail");
@@ -375,7 +375,7 @@ START_TEST(a_late_crash_is_told_by_its_stop) {
                                "{\"at\": \"27.9s\", \"for\": \"5s\", \"crash\": \"leader\"}]",
                                NULL, once);
     struct shown *undone = show(store, NULL, NULL, twice);
-    const struct phrase stop = phrase_seconds(twice->loaded->account.cells.periods[2].stop.length_s);
+    const struct phrase stop = phrase_seconds(twice->loaded->report.cells.periods[2].stop.length_s);
     const struct phrase worse = phrase_of(": %s, instead of none.", stop.text);
     const struct phrase better = phrase_of(": none, instead of %s.", stop.text);
     ck_assert_msg(phrase_ends_with(words_at(twice, "change.words"), worse.text), "%s", words_at(twice, "change.words"));
@@ -445,7 +445,7 @@ static Suite *make_suite(void) {
     TCase *tests = tcase_create("board");
     tcase_set_timeout(tests, 60);
     tcase_add_loop_test(tests, an_overload_is_never_good, 0, 2);
-    tcase_add_test(tests, the_missed_goal_leads_with_its_number_and_occasion);
+    tcase_add_test(tests, the_missed_goal_leads_with_its_number_and_suspected_cause);
     tcase_add_test(tests, a_list_that_nobody_takes_from_is_no_backlog);
     tcase_add_test(tests, an_election_opens_the_run_and_plays_slowly);
     tcase_add_test(tests, the_timeline_has_an_axis_and_words_for_each_slice);

@@ -66,7 +66,7 @@ int main(int argc, char **argv) {
     player_draw(player, window);
     json_begin_object(&json, NULL);
     sentence_put(&loaded->sentence, &json);
-    findings_put(&loaded->account.findings, &json);
+    findings_put(&loaded->report.findings, &json);
     put_labels(&json, "window", window);
     put_charts(&json, loaded->facts);
     put_leaders(&json, loaded->run);

@@ -20,7 +20,7 @@
 static void add_run(const struct scenario *scenario, struct text *out) {
     const struct summary_host host = {.version = "", .build = "", .is_deterministic = -1};
     const struct run_options options = {
-        .keep_probes = true, .linear_steps = TRIAL_CHECKER_STEPS, .is_one_of_many = true};
+        .keep = KEEP_STEPS, .checks = CHECKS_DEFER_SOMETIMES, .linear_steps = TRIAL_CHECKER_STEPS};
     struct run *run = evaluate(scenario, &options, &evaluation_of_rows);
     struct story story;
     story_tell(run, &story);

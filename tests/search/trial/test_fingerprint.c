@@ -14,7 +14,7 @@ static struct run_check broken(const char *name, uint32_t system, sim_time at, c
 }
 
 static void expect_fingerprint(struct run_check *checks, uint32_t count, const char *expected) {
-    const struct run run = {.checks = checks, .check_count = count};
+    const struct run run = {.result = &(struct run_result){.checks = checks, .check_count = count}};
     ck_assert_str_eq(fingerprint_of(&run).text, expected);
 }
 
@@ -83,12 +83,13 @@ START_TEST(without_a_check_the_first_bound_that_broke_counts) {
                                        {&slow, VERDICT_VIOLATED, .has_value = true},
                                        {&unreached, VERDICT_VIOLATED, .has_value = false}};
     struct run_check check = broken("linearizable", UINT32_MAX, 1, "client/1 read 5");
-    struct run run = {.expectations = judged, .expectation_count = 4, .checks = &check, .check_count = 0};
+    struct run_result result = {.expectations = judged, .expectation_count = 4, .checks = &check, .check_count = 0};
+    const struct run run = {.result = &result};
     ck_assert_ptr_eq(fingerprint_expectation(&run), &judged[2]);
     ck_assert_str_eq(fingerprint_of(&run).text, "expected read.availability at most 50 %");
     judged[2].verdict = VERDICT_INCONCLUSIVE;
     ck_assert_str_eq(fingerprint_of(&run).text, "expected sometimes two-leaders");
-    run.check_count = 1;
+    result.check_count = 1;
     ck_assert_ptr_null(fingerprint_expectation(&run));
     ck_assert_str_eq(fingerprint_of(&run).text, "linearizable");
 }

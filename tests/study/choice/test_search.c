@@ -87,16 +87,16 @@ static struct measured measure(const struct search_problem *all, const struct ca
     static const double weights[] = {4.0 / 9, 3.0 / 9, 2.0 / 9};
     struct scenario *scenario = candidate_scenario(all, candidate, NULL);
     struct measured measured = {.score = {.nodes = scenario->node_count, .served = 1}};
-    struct run_account account;
+    struct run_report report;
     scenario->seed = SEARCH_SEED;
     struct run *run = evaluate(scenario, &(struct run_options){0}, &(struct evaluation_plan){.setting = &all->setting});
-    run_report_take(run, NULL, &account);
+    run_report_take(run, NULL, &report);
     for (uint32_t i = 0; i < run->result->expectation_count; i++) {
         const struct expectation *goal = run->result->expectations[i].expectation;
         const bool is_luck = goal->kind == EXPECT_CHECK && !claimed_holds(scenario, goal->subject);
         measured.missed |= (uint64_t)(run->result->expectations[i].verdict != VERDICT_HOLDS || is_luck) << i;
     }
-    const struct period_cells *normal = &account.cells.periods[NORMAL_PERIOD];
+    const struct period_cells *normal = &report.cells.periods[NORMAL_PERIOD];
     for (uint32_t region = 0; region < 3; region++) {
         for (enum access access = ACCESS_READ; access < ACCESS_COUNT; access++) {
             const double median_s = normal->cells[region][access].median_s,

@@ -148,7 +148,7 @@ START_TEST(its_marks_are_the_cells_of_the_table) {
     const struct pacelc_spots spots = pacelc_spots_of(choice);
     ck_assert_uint_eq(spots.period, 1);
     for (uint32_t i = 0; i < DESIGNS; i++) {
-        const struct period_cells *periods = choice->rows[i].seeds[0].figures->account.cells.periods;
+        const struct period_cells *periods = choice->rows[i].seeds[0].figures->report.cells.periods;
         struct point slowest = {0, 0};
         double served = 1;
         for (uint32_t region = 0; region < choice->setting.region_count; region++) {
@@ -260,11 +260,11 @@ END_TEST
 
 START_TEST(the_marks_of_a_timeline_are_the_cells_of_the_table) {
     struct scenario *scenario = read_design((struct case_text){"", three_regions, uniform, cut}, designs[_i]);
-    struct run_account *account = memory_new(1, sizeof *account);
+    struct run_report *report = memory_new(1, sizeof *report);
     struct run *run = evaluate(scenario, &(struct run_options){0}, NULL);
-    run_report_take(run, NULL, account);
+    run_report_take(run, NULL, report);
     struct facts *facts = facts_of_run(run);
-    const struct period_cells *fault = &account->cells.periods[1];
+    const struct period_cells *fault = &report->cells.periods[1];
     double unserved[3][ACCESS_COUNT] = {{0}}, waited[3][ACCESS_COUNT] = {{0}};
     uint32_t stale = 0;
     ck_assert_uint_eq(facts->marks->lane_count, 3);
@@ -284,7 +284,7 @@ START_TEST(the_marks_of_a_timeline_are_the_cells_of_the_table) {
     ck_assert((stale > 0) == (_i >= DESIGNS - 2) && (unserved[2][ACCESS_WRITE] > 0) == (_i < DESIGNS - 1));
     facts_free(facts);
     run_free(run);
-    free(account);
+    free(report);
     scenario_free(scenario);
 }
 END_TEST

@@ -119,9 +119,9 @@ static void check_second_page(const char *path, const struct html_source *source
     text_free(&second);
 }
 
-static void check_page(const char *path, struct run *run, const struct run_account *account) {
+static void check_page(const char *path, struct run *run, const struct run_report *report) {
     struct html_source source = {.run = run,
-                                 .account = account,
+                                 .report = report,
                                  .origin = {.command = "spacelike run", .version = "0", .build = "test", .wall_s = 1}};
     struct text page = {0}, problems = {0};
     html_report(&source, &page);
@@ -161,14 +161,14 @@ static void check_scenario(const char *path) {
         report_case(path, "is read", &errors);
     } else if (!scenario_has_programs(scenario)) { /* only the command can start programs */
         struct run_options run_options = {0};
-        static struct run_account account;
+        static struct run_report report;
         struct run *run = evaluation_begin(scenario, &run_options, NULL);
         struct stage_log *log = stage_log_new(run);
         run_until(run, scenario->duration);
         evaluation_finish(run);
-        run_report_take(run, NULL, &account);
+        run_report_take(run, NULL, &report);
         check_pictures(path, scenario, run, log);
-        check_page(path, run, &account);
+        check_page(path, run, &report);
         run_free(run);
         stage_log_free(log);
     }

@@ -281,7 +281,7 @@ static void check_story(const struct story *story) {
 /* Hunts draw storms, of whose events a story has only a few. So a sample of the other lines is checked too. */
 static void check_run(const struct scenario *scenario) {
     struct run *run =
-        run_prepare(scenario, &(struct run_options){.watches_logs = true, .skips_claims = true, .watch = watch});
+        run_prepare(scenario, &(struct run_options){.keep = KEEP_LOGS, .checks = CHECKS_NO_CLAIMS, .watch = watch});
     struct story *story = memory_new(1, sizeof *story);
     run_until(run, scenario->duration);
     run_finish_measures(run);

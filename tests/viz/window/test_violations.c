@@ -119,7 +119,7 @@ static bool happens_if_cured(const struct scenario *original, const struct count
     model.disk_done = cured_disk_done;
     system.model = &model;
     scenario.systems = &system;
-    struct run *run = evaluate(&scenario, &(struct run_options){.keep_probes = true}, &evaluation_of_rows);
+    struct run *run = evaluate(&scenario, &(struct run_options){.keep = KEEP_STEPS}, &evaluation_of_rows);
     struct counterexample *again = counterexample_of(run);
     const bool happens = again != NULL && again->at == it->at && again->culprit == it->culprit;
     *cure.bug = cure.planted;
@@ -525,7 +525,7 @@ START_TEST(stops_have_their_lengths_and_a_cut_log_its_rest) {
     player_seek(player, 10800 * SIM_MILLISECOND);
     struct moment *moment = playback_moment(player->loaded->playback);
     const unsigned rest = (unsigned)(moment->nodes[0].end - moment->nodes[0].commit) - 4; /* four have a column */
-    const double stop_s = player->loaded->account.cells.periods[1].stop.length_s;
+    const double stop_s = player->loaded->report.cells.periods[1].stop.length_s;
     ck_assert(says(player, phrase_of(" %u more", rest).text) && says(player, "not served for 10 s"));
     ck_assert(says(player, phrase_of("stopped for %s", phrase_seconds(stop_s).text).text));
     moment_free(moment);
@@ -579,7 +579,7 @@ START_TEST(findings_and_lists_name_nodes_by_place) {
         "\"workload\": {\"kind\": \"kv\", \"clients\": {\"us-east-1\": 1}, \"arrivals\": {\"poisson\": \"20/s\"}}, "
         "\"faults\": [{\"at\": \"2s\", \"lose-disk\": \"store/3\"}]}");
     const struct scenario *scenario = player->loaded->scenario;
-    const struct run_finding *lags = findings_find(&player->loaded->account.findings, FINDING_REPLICA_LAGS);
+    const struct run_finding *lags = findings_find(&player->loaded->report.findings, FINDING_REPLICA_LAGS);
     ck_assert_ptr_nonnull(lags);
     ck_assert_str_eq(lags->subject.text, "store/3");
     click(player, "Report");

@@ -10,7 +10,7 @@
 
 enum { MOST_DRAWN = 48, MOST_NAMED = 14, STUB = 46, BEFORE_WALL = 7 };
 
-struct course {
+struct time_series {
     struct way way;
     double start, end; /* the shares of the way at the edges of its nodes */
     double reach;      /* the share at which the message is lost; 1: it is not */
@@ -36,11 +36,12 @@ static struct wall_end end_of(const struct stage_cluster *it, node_id endpoint, 
 }
 
 /* A message in flight when a partition begins is only lost later, but it does not pass the wall. */
-static struct course course_between(struct stage_cluster *it, const struct message_transit *transit,
-                                    struct wall_end from, struct wall_end to) {
+static struct time_series course_between(struct stage_cluster *it, const struct message_transit *transit,
+                                         struct wall_end from, struct wall_end to) {
     const double length = fmax(hypot(to.at.x - from.at.x, to.at.y - from.at.y), 1);
     const double edge = fmin(node_mark_reach(it->map.radius) / length, 0.45);
-    struct course course = {walls_way(&it->walls, from, to), from.is_user ? 0 : edge, to.is_user ? 1 : 1 - edge, 1};
+    struct time_series course = {walls_way(&it->walls, from, to), from.is_user ? 0 : edge, to.is_user ? 1 : 1 - edge,
+                                 1};
     const bool is_lost = transit->fate == FATE_LOST_ON_THE_WAY;
     if (course.way.reach < 1 && (is_lost || stage_is_cut(it->view, transit->from, transit->to))) {
         course.reach = fmax(course.way.reach - BEFORE_WALL / length, 0);
@@ -50,7 +51,7 @@ static struct course course_between(struct stage_cluster *it, const struct messa
     return course;
 }
 
-static struct course course_of_message(struct stage_cluster *it, const struct message_transit *transit) {
+static struct time_series course_of_message(struct stage_cluster *it, const struct message_transit *transit) {
     return course_between(it, transit, end_of(it, transit->from, transit->to), end_of(it, transit->to, transit->from));
 }
 
@@ -111,7 +112,7 @@ void stage_draw_trail(struct stage_cluster *it, bool is_on_top) {
             struct wall_end *user = from.is_user ? &from : &to;
             user->at = it->map.places[user->place].at;
         }
-        const struct course course = course_between(it, transit, from, to);
+        const struct time_series course = course_between(it, transit, from, to);
         if (is_local == is_on_top) {
             way_draw(it->view->canvas, &it->map, it->area, &course.way, course.reach,
                      (struct pen){extras->trail_ink, 2, 0.8, 0});
@@ -128,7 +129,7 @@ void stage_draw_message_lines(struct stage_cluster *it) {
     const uint32_t step = count_shown(it) / MOST_DRAWN + 1;
     for (uint32_t i = 0; i < view->moment->transit_count; i++) {
         if ((i % step == 0 || is_own(view, i)) && is_shown(it, i)) {
-            const struct course course = course_of_message(it, &view->moment->transits[i]);
+            const struct time_series course = course_of_message(it, &view->moment->transits[i]);
             way_draw(view->canvas, &it->map, it->area, &course.way, course.reach, line_pen(view, i));
         }
     }
@@ -171,7 +172,7 @@ static bool draw_name(const struct stage_view *view, const struct stage_cluster 
 static bool draw_message(struct stage_cluster *it, uint32_t index, bool is_named) {
     const struct stage_view *view = it->view;
     const struct message_transit *transit = &view->moment->transits[index];
-    const struct course course = course_of_message(it, transit);
+    const struct time_series course = course_of_message(it, transit);
     const double passed = (double)(view->moment->at - transit->sent) / fmax((double)(transit->ends - transit->sent), 1);
     const double share = fmin(course.start + (course.end - course.start) * fmin(fmax(passed, 0), 1), course.reach);
     const struct point at = way_point(&it->map, it->area, &course.way, share);

@@ -77,7 +77,7 @@ static void draw_throughput(const struct timeline *line, struct rect row) {
 /* ---- Backlog ---- */
 
 static void draw_backlog(const struct timeline *line, struct rect row) {
-    const struct course *course = line->facts->course;
+    const struct time_series *course = line->facts->course;
     const double base = snap(row.y + row.height);
     double most = 1;
     for (uint32_t i = 0; i < COURSE_SLICES; i++) {
@@ -85,9 +85,9 @@ static void draw_backlog(const struct timeline *line, struct rect row) {
     }
     canvas_line(line->canvas, row.x, base, row.x + row.width, base, pen_line(INK_GRID, 1));
     for (uint32_t i = 0; i < COURSE_SLICES; i++) {
-        const double left = fmax(timeline_x(line, course_time(course, i) - line->facts->begins), row.x);
+        const double left = fmax(timeline_x(line, time_series_time(course, i) - line->facts->begins), row.x);
         const double right =
-            fmin(timeline_x(line, course_time(course, i + 1) - line->facts->begins), row.x + row.width);
+            fmin(timeline_x(line, time_series_time(course, i + 1) - line->facts->begins), row.x + row.width);
         const double height = fmax(course->slices[i].backlog / most * (row.height - 1), 1);
         if (right > left && course->slices[i].backlog > 0) {
             canvas_rect(line->canvas, (struct rect){round(left), base - height, round(right) - round(left), height},

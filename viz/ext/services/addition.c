@@ -46,7 +46,7 @@ static void take_endpoints(struct facts *facts, const struct service_design *des
 }
 
 static void take_backlog(struct facts *facts, const struct run *run) {
-    const struct course course = course_of(run, NULL);
+    const struct time_series course = time_series_of(run, NULL);
     if (course.has_backlog) {
         facts->course = memory_new(1, sizeof *facts->course);
         *facts->course = course;

@@ -89,7 +89,7 @@ static void add_locks(const struct run *run, struct text *out) {
     free(groups.items);
 }
 
-static void html_design(const struct run *run, const struct fullness *fullness, struct text *out) {
+static void html_design(const struct run *run, const struct utilisation *utilisation, struct text *out) {
     struct architecture *architecture = architecture_of_run(run, -1);
     page_fold(out, "design", "The design");
     text_add(out, "<details><summary>The calls of the whole run, in detail</summary>\n");
@@ -100,7 +100,7 @@ static void html_design(const struct run *run, const struct fullness *fullness, 
     add_titled(sheet_of_endpoints(run), out);
     add_titled(sheet_of_times(run, true), out);
     add_slowest(run, out);
-    add_titled(sheet_of_fullness(run, fullness, false), out);
+    add_titled(sheet_of_utilisation(run, utilisation, false), out);
     add_locks(run, out);
     add_titled(sheet_of_tables(run), out);
     page_fold_end(out);

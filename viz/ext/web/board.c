@@ -77,7 +77,7 @@ PAGE_CALLS(board_describe) const char *board_describe(const char *summary) {
     const struct board *board = current_board();
     struct run_outcome *before = summary[0] != '\0' ? read_summary(summary) : NULL;
     run_outcome_free(shown.now);
-    shown.now = run_outcome_of(board->run, &board->facts->account->cells, &board->course);
+    shown.now = run_outcome_of(board->run, &board->facts->report->cells, &board->course);
     board_put_run(board, shown.now, before, begin_answer());
     run_outcome_free(before);
     return shown.answer.bytes;

@@ -118,7 +118,7 @@ const char *draw_difference(const char *path, const char *text, char *sets, cons
     if (scenario == NULL) {
         return reply.bytes;
     }
-    struct run *before = evaluate(scenario, &(struct run_options){.keep_probes = true}, &evaluation_of_rows);
+    struct run *before = evaluate(scenario, &(struct run_options){.keep = KEEP_STEPS}, &evaluation_of_rows);
     struct facts *facts = facts_of_run(before);
     const struct facts *const runs[] = {facts, window_loaded_run()->facts};
     double height = before_after_height(runs);

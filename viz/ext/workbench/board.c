@@ -13,8 +13,8 @@
 #include <assert.h>
 
 struct board board_of(const struct run *run, const struct facts *facts, const struct readings *readings) {
-    struct board board = {.run = run, .facts = facts, .readings = readings, .course = table_course(run)};
-    board.sentence = sentence_with_notes(run, facts->account, readings, &board.course);
+    struct board board = {.run = run, .facts = facts, .readings = readings, .course = table_time_series(run)};
+    board.sentence = sentence_with_notes(run, facts->report, readings, &board.course);
     return board;
 }
 
@@ -101,7 +101,7 @@ static void put_glance(const struct run *run, const struct readings *readings, s
 
 void board_put_moment(const struct board *board, sim_time at, struct json_writer *json) {
     at = at < 0 ? 0 : at < board->run->ended ? at : board->run->ended;
-    put_glance(board->run, board->readings, at, course_slow_s(board->course.calm_s), json);
+    put_glance(board->run, board->readings, at, time_series_slow_s(board->course.calm_s), json);
 }
 
 void board_put_preview(const struct run *run, const struct readings *readings, struct json_writer *json) {
@@ -109,7 +109,7 @@ void board_put_preview(const struct run *run, const struct readings *readings, s
     if (readings->count < 2 || is_idle) {
         json_put_null(json, NULL);
     } else {
-        put_glance(run, readings, (readings->count - 1) * readings->gap, course_slow_s(1), json);
+        put_glance(run, readings, (readings->count - 1) * readings->gap, time_series_slow_s(1), json);
     }
 }
 

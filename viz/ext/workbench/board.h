@@ -12,7 +12,7 @@ struct board {
     const struct run *run;
     const struct facts *facts;
     const struct readings *readings;
-    struct course course;
+    struct time_series course;
     struct sentence sentence;
 };
 

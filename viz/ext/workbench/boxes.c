@@ -47,7 +47,7 @@ static double p99_of_users(const struct glance *glance, uint32_t workload) {
     struct times times = {0};
     for (uint32_t i = 0; i < history->count && history->operations[i].invoked <= glance->architecture->until; i++) {
         const struct operation *it = &history->operations[i];
-        if (it->workload == workload && course_counts(glance->run, it) &&
+        if (it->workload == workload && time_series_counts(glance->run, it) &&
             measures_is_served(glance->run->measures, it)) {
             add_time(&times, glance->architecture, it->invoked, it->completed);
         }

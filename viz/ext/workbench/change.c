@@ -126,7 +126,8 @@ static void add_stops(struct run_outcome *outcome, const struct run *run, const 
     }
 }
 
-struct run_outcome *run_outcome_of(const struct run *run, const struct run_cells *cells, const struct course *course) {
+struct run_outcome *run_outcome_of(const struct run *run, const struct run_cells *cells,
+                                   const struct time_series *course) {
     struct run_outcome *outcome = memory_new(1, sizeof *outcome);
     outcome->trace_hash = run->trace_hash;
     outcome->course = *course;

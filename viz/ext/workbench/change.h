@@ -21,12 +21,13 @@ struct run_outcome { /* outlives its run */
     struct outcome_row *rows;
     uint32_t count;
     uint64_t trace_hash;
-    struct course course;
+    struct time_series course;
 };
 
 /* The checks and the metrics of the goals, the usual metrics of clients, and the stop at each fault. Free with
  * run_outcome_free. */
-struct run_outcome *run_outcome_of(const struct run *run, const struct run_cells *cells, const struct course *course);
+struct run_outcome *run_outcome_of(const struct run *run, const struct run_cells *cells,
+                                   const struct time_series *course);
 void run_outcome_free(struct run_outcome *outcome);
 
 /* {"words", "tone", "moved": [{"label", "before", "after", "tone": "better|worse|plain"}]} */

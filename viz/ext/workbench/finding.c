@@ -65,8 +65,8 @@ static void blame_last_fault(const struct run *run, struct sentence *sentence) {
     for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
         const struct fault_occurrence *it = cluster_occurrence(run->cluster, i);
         if (it->fault == run->scenario->fault_count - 1 && sentence->tone == TONE_BAD) {
-            sentence->occasion = occasion_of_fault(it);
-            sentence->rest = occasion_words(run, sentence->occasion, sentence->is_overall);
+            sentence->suspected_cause = suspected_cause_of_fault(it);
+            sentence->rest = suspected_cause_words(run, sentence->suspected_cause, sentence->is_overall);
             return;
         }
     }
@@ -77,20 +77,20 @@ char *finding_play(const struct search_order *order, struct finding_change chang
     struct scenario *scenario = text != NULL ? finding_read_text(order, text) : NULL;
     if (scenario != NULL) {
         struct readings readings;
-        struct run_account *account = memory_new(1, sizeof *account);
-        struct run *run = evaluation_begin(scenario, &(struct run_options){.keep_probes = true}, NULL);
+        struct run_report *report = memory_new(1, sizeof *report);
+        struct run *run = evaluation_begin(scenario, &(struct run_options){.keep = KEEP_STEPS}, NULL);
         readings_take(&readings, run);
         evaluation_finish(run);
-        run_report_take(run, NULL, account);
-        const struct course course = table_course(run);
-        *sentence = sentence_with_notes(run, account, &readings, &course);
+        run_report_take(run, NULL, report);
+        const struct time_series course = table_time_series(run);
+        *sentence = sentence_with_notes(run, report, &readings, &course);
         if (sentence->check == NULL && !sentence->is_of_fault && cJSON_GetArraySize(change.faults) == 1) {
             blame_last_fault(run, sentence);
         }
         sentence->check = NULL;
-        sentence->occasion.fault = NULL;
+        sentence->suspected_cause.fault = NULL;
         readings_free(&readings);
-        free(account);
+        free(report);
         run_free(run);
         scenario_free(scenario);
     }

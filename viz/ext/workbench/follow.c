@@ -19,7 +19,7 @@ struct follower {
 
 /* ---- Which request ---- */
 
-bool follow_is_possible(const struct run *run, const struct course *course) {
+bool follow_is_possible(const struct run *run, const struct time_series *course) {
     return course->ok + course->failed > 0 ||
            (journal_of(run->cluster) != NULL && journal_of(run->cluster)->task_count > 0);
 }
@@ -39,7 +39,7 @@ static const struct operation *choose(const struct run *run, const struct senten
     at = at >= 0 ? at : has_period ? sentence->period.from : (run->scenario->warmup + run->ended) / 2;
     for (const struct operation *it = history->operations;
          history->count > 0 && it < history->operations + history->count; it++) {
-        if (!course_counts(run, it)) {
+        if (!time_series_counts(run, it)) {
             continue;
         }
         if (has_period && sentence->check != NULL && it->completed == sentence->period.from) {

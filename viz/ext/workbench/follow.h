@@ -22,7 +22,7 @@ struct followed {
     uint32_t count, left_out;
 };
 
-bool follow_is_possible(const struct run *run, const struct course *course);
+bool follow_is_possible(const struct run *run, const struct time_series *course);
 
 /* With a negative `at`, follows a request that shows what `sentence` says, or a usual one if it says nothing bad;
  * otherwise the first that began at that time or later. */

@@ -56,19 +56,19 @@ static void put_bands(const struct run *run, const struct facts *facts, struct j
 }
 
 /* NAN: nothing is known about this slice. */
-static double value_of(const struct course_slice *slice, enum lane lane) {
+static double value_of(const struct time_slice *slice, enum lane lane) {
     return lane == LANE_P99 ? slice->p99_s : slice->backlog;
 }
 
 /* Writes the values of `shown` at the times of `course`. Returns the greatest. */
-static double put_values(struct json_writer *json, const char *key, const struct course *course,
-                         const struct course *shown, enum lane lane) {
+static double put_values(struct json_writer *json, const char *key, const struct time_series *course,
+                         const struct time_series *shown, enum lane lane) {
     double most = 0;
     json_begin_array(json, key);
     for (uint32_t i = 0; i < COURSE_SLICES; i++) {
-        const sim_time middle = course_time(course, i) / 2 + course_time(course, i + 1) / 2;
+        const sim_time middle = time_series_time(course, i) / 2 + time_series_time(course, i + 1) / 2;
         const double value =
-            middle < shown->duration ? value_of(&shown->slices[course_slice_at(shown, middle)], lane) : NAN;
+            middle < shown->duration ? value_of(&shown->slices[time_series_slice_at(shown, middle)], lane) : NAN;
         json_put_number(json, NULL, strtod(phrase_of("%.4g", value).text, NULL));
         most = fmax(most, value);
     }
@@ -92,11 +92,11 @@ static double round_up(double value) {
 }
 
 /* The slowest 1% of all requests are then among the failed ones, which have no latency. */
-static bool hides_failures(const struct course_slice *slice) {
+static bool hides_failures(const struct time_slice *slice) {
     return 100 * (uint64_t)slice->failed > (uint64_t)slice->ok + slice->failed;
 }
 
-static struct phrase slice_words(const struct course_slice *slice, enum lane lane) {
+static struct phrase slice_words(const struct time_slice *slice, enum lane lane) {
     if (lane == LANE_BACKLOG) {
         return phrase_fill("{} {message|messages}", phrase_count(slice->backlog).text, slice->backlog == 1, "");
     }
@@ -107,7 +107,7 @@ static struct phrase slice_words(const struct course_slice *slice, enum lane lan
                      hides_failures(slice) ? ", of those that succeeded" : "");
 }
 
-static void put_lane(struct json_writer *json, const struct course *course, const struct course *before,
+static void put_lane(struct json_writer *json, const struct time_series *course, const struct time_series *before,
                      enum lane lane) {
     static const char *const labels[] = {[LANE_P99] = "p99", [LANE_BACKLOG] = "backlog"};
     json_begin_object(json, NULL);
@@ -140,11 +140,11 @@ static void put_lane(struct json_writer *json, const struct course *course, cons
 }
 
 /* The width of the timeline is not known here, so there are several axes. */
-static void put_times(struct json_writer *json, const struct course *course) {
+static void put_times(struct json_writer *json, const struct time_series *course) {
     const struct chart_axis axis = axis_exact(UNIT_SECONDS, "", 0, fact_seconds(course->duration));
     json_begin_array(json, "slices");
     for (uint32_t i = 0; i < COURSE_SLICES; i++) {
-        json_put_string(json, NULL, phrase_clock(course_time(course, i)).text);
+        json_put_string(json, NULL, phrase_clock(time_series_time(course, i)).text);
     }
     json_end(json);
     json_begin_array(json, "axes");
@@ -165,8 +165,8 @@ static void put_times(struct json_writer *json, const struct course *course) {
     json_end(json);
 }
 
-void lanes_put(const struct run *run, const struct facts *facts, const struct course *course,
-               const struct course *before, struct json_writer *json) {
+void lanes_put(const struct run *run, const struct facts *facts, const struct time_series *course,
+               const struct time_series *before, struct json_writer *json) {
     put_bands(run, facts, json);
     put_times(json, course);
     json_begin_array(json, "lanes");

@@ -8,7 +8,7 @@
 
 /* Writes the members "bands", "slices", "axes" and "lanes" (board.h). `before` is the course of the run before, or
  * NULL. */
-void lanes_put(const struct run *run, const struct facts *facts, const struct course *course,
-               const struct course *before, struct json_writer *json);
+void lanes_put(const struct run *run, const struct facts *facts, const struct time_series *course,
+               const struct time_series *before, struct json_writer *json);
 
 #endif

@@ -48,7 +48,7 @@ static bool bounds_metric(const struct scenario *scenario) {
 static struct scenario *with_usual_goals(const struct search_order *order, const struct scenario *scenario) {
     cJSON *tree = derive_tree(scenario), *goals = cJSON_GetObjectItemCaseSensitive(tree, "expect");
     goals = goals != NULL ? goals : cJSON_AddArrayToObject(tree, "expect");
-    struct run *run = evaluate(scenario, &(struct run_options){.skips_claims = true}, &evaluation_of_rows);
+    struct run *run = evaluate(scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS}, &evaluation_of_rows);
     uint32_t added = 0;
     for (uint32_t i = 0; i < measures_metric_count(run->measures); i++) {
         const char *name = measures_metric_name(run->measures, i);
@@ -89,12 +89,12 @@ static char *play_at(const struct search_order *order, const struct scenario *sc
 /* The run's own occasion would name the load again. */
 static struct phrase failure_words(const struct capacity *capacity, const struct sentence *shown, double load) {
     return phrase_of("At %s: %s%s.", load_words(capacity, load).text, shown->lead.text,
-                     shown->occasion.kind == OCCASION_LOAD ? "" : shown->rest.text);
+                     shown->suspected_cause.kind == SUSPECTED_LOAD ? "" : shown->rest.text);
 }
 
-static bool has_hot_row(const struct fullness *fullness) {
-    for (uint32_t i = 0; i < fullness->count; i++) {
-        if (strcmp(fullness->resources[i].name, "hot row") == 0 && fullness->resources[i].share >= 0.1) {
+static bool has_hot_row(const struct utilisation *utilisation) {
+    for (uint32_t i = 0; i < utilisation->count; i++) {
+        if (strcmp(utilisation->resources[i].name, "hot row") == 0 && utilisation->resources[i].share >= 0.1) {
             return true;
         }
     }
@@ -103,12 +103,12 @@ static bool has_hot_row(const struct fullness *fullness) {
 
 static struct phrase fullest_words(const struct capacity *capacity) {
     struct text name = {0};
-    if (capacity->fullness.count == 0 || capacity->fullness.resources[0].share < 0.5) {
+    if (capacity->utilisation.count == 0 || capacity->utilisation.resources[0].share < 0.5) {
         return phrase_of("%s", "");
     }
-    resource_words(&capacity->fullness.resources[0], &name);
-    const struct phrase words =
-        phrase_of("The bottleneck is the %s, %.0f%% in use. ", name.bytes, 100 * capacity->fullness.resources[0].share);
+    resource_words(&capacity->utilisation.resources[0], &name);
+    const struct phrase words = phrase_of("The bottleneck is the %s, %.0f%% in use. ", name.bytes,
+                                          100 * capacity->utilisation.resources[0].share);
     text_free(&name);
     return words;
 }
@@ -130,7 +130,8 @@ static void put_capacity(const struct search_order *order, const struct scenario
         told.rest = phrase_of("; your load was %s", phrase_count(capacity->own).text);
         told.cause = phrase_of("%s%s", fullest_words(capacity).text, failure.text);
         /* Mean shares explain neither a short overload nor the queue for a row. */
-        if (shown.tone == TONE_BAD && (fullest_words(capacity).text[0] == '\0' || has_hot_row(&capacity->fullness))) {
+        if (shown.tone == TONE_BAD &&
+            (fullest_words(capacity).text[0] == '\0' || has_hot_row(&capacity->utilisation))) {
             told.cause = phrase_of("%s %s", failure.text, shown.cause.text);
         }
         if (is_shortened && cold_limit == 0) {
@@ -196,7 +197,7 @@ static char *shorten(const struct search_order *order, const struct scenario *sc
 static char *warm_caches(const struct search_order *order, const struct scenario *scenario,
                          const struct capacity *cold) {
     const sim_time begins = steady_from(scenario);
-    const bool is_full = cold->fullness.count > 0 && cold->fullness.resources[0].share >= 0.9;
+    const bool is_full = cold->utilisation.count > 0 && cold->utilisation.resources[0].share >= 0.9;
     if (cold->outcome != CAPACITY_FOUND || is_full || begins == SIM_NEVER || !design_has_cache(scenario->design)) {
         return NULL;
     }

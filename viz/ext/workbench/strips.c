@@ -41,17 +41,17 @@ static struct canvas *new_canvas(void) {
 
 /* ---- Requests ---- */
 
-static void count_requests(const struct request_marks *marks, const struct course *course, uint32_t members,
+static void count_requests(const struct request_marks *marks, const struct time_series *course, uint32_t members,
                            struct count counts[COURSE_SLICES]) {
     for (const struct request_mark *it = marks->items; it < marks->items + marks->count; it++) {
         if ((members >> it->lane & 1) != 0) {
-            struct count *count = &counts[course_slice_at(course, it->invoked)];
+            struct count *count = &counts[time_series_slice_at(course, it->invoked)];
             count->asked += it->weight;
             count->served += it->outcome == MARK_SERVED ? it->weight : 0;
         }
     }
     for (uint32_t i = 0; i < marks->stale_count; i++) {
-        counts[course_slice_at(course, marks->stale[i].invoked)].stale += members >> marks->stale[i].lane & 1;
+        counts[time_series_slice_at(course, marks->stale[i].invoked)].stale += members >> marks->stale[i].lane & 1;
     }
 }
 
@@ -106,7 +106,7 @@ static const char *region_of(const struct facts *facts, const char *place) {
     return "";
 }
 
-static void put_requests(const struct facts *facts, const struct course *course, uint32_t members,
+static void put_requests(const struct facts *facts, const struct time_series *course, uint32_t members,
                          struct json_writer *json) {
     const struct phrase name = request_lane_name(facts->marks, members);
     struct count counts[COURSE_SLICES] = {{0}};
@@ -119,7 +119,7 @@ static void put_requests(const struct facts *facts, const struct course *course,
     json_begin_array(json, "words");
     for (uint32_t i = 0; i < COURSE_SLICES; i++) {
         json_put_string(json, NULL,
-                        i < course_slice_at(course, facts->warmup) ? "warm-up" : count_words(counts[i]).text);
+                        i < time_series_slice_at(course, facts->warmup) ? "warm-up" : count_words(counts[i]).text);
     }
     json_end(json);
     put_gaps(facts, members, json);
@@ -146,7 +146,7 @@ static void put_side(const struct facts *facts, uint32_t row, struct json_writer
     free(slices);
 }
 
-void strips_put(const struct facts *facts, const struct course *course, struct json_writer *json) {
+void strips_put(const struct facts *facts, const struct time_series *course, struct json_writer *json) {
     uint32_t members[CHOICE_MOST_REGIONS];
     const uint32_t count = facts->marks != NULL ? request_lanes_choose(facts->marks, MOST_LANES, members) : 0;
     for (uint32_t i = 0; i < count; i++) {

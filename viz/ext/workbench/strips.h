@@ -7,6 +7,6 @@
 #include "viz/run/facts.h"
 
 /* Writes an element of "lanes" (board.h) for each lane of the requests, and for each side of a partition. */
-void strips_put(const struct facts *facts, const struct course *course, struct json_writer *json);
+void strips_put(const struct facts *facts, const struct time_series *course, struct json_writer *json);
 
 #endif

@@ -93,10 +93,10 @@ static void add_marks(const struct request_mark *marks, uint32_t count, bool are
     }
 }
 
-void saved_timeline_write(struct run *run, const struct run_account *account, struct text *json, struct text *csv) {
+void saved_timeline_write(struct run *run, const struct run_report *report, struct text *json, struct text *csv) {
     struct facts *facts = facts_of_run(run);
     place_words_in_facts(facts);
-    facts_take_account(facts, run, account);
+    facts_take_report(facts, run, report);
     struct json_writer writer = {.out = json};
     json_begin_object_lines(&writer, NULL);
     json_put_count(&writer, "schema", SAVED_TIMELINE_FORMAT);

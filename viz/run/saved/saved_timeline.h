@@ -9,7 +9,7 @@
 
 enum { SAVED_TIMELINE_FORMAT = 1 };
 
-void saved_timeline_write(struct run *run, const struct run_account *account, struct text *json, struct text *csv);
+void saved_timeline_write(struct run *run, const struct run_report *report, struct text *json, struct text *csv);
 
 extern const char *const saved_timeline_columns[];
 

@@ -48,7 +48,7 @@ bool key_story_watch(struct key_story *story, const struct counterexample *it) {
         return false;
     }
     struct run_options options = blame_options(story->run);
-    options.watches_logs = true;
+    options.keep |= KEEP_LOGS;
     struct run *again = run_prepare(scenario, &options);
     story->log = stage_log_new(again);
     story->log->has_only_key =

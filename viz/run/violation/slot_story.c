@@ -177,7 +177,7 @@ struct phrase slot_story_tell(const struct run *run, uint64_t number, sim_time u
                               struct illegal_step *earlier) {
     assert(run->scenario->system_count == 1);
     struct run_options options = blame_options(run);
-    options.watches_logs = true;
+    options.keep |= KEEP_LOGS;
     struct run *again = run_prepare(run->scenario, &options);
     struct slot slot = {.run = run};
     deeds_follow(again->cluster, 0, number);

@@ -74,7 +74,7 @@ static void describe_moment(const struct player *player, sim_time at, sim_time a
     }
     if (facts->course != NULL) {
         snprintf(next_line(box), sizeof box->lines[0], "backlog: %.40s",
-                 phrase_count(facts->course->slices[course_slice_at(facts->course, at)].backlog).text);
+                 phrase_count(facts->course->slices[time_series_slice_at(facts->course, at)].backlog).text);
     }
 }
 

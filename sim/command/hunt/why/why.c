@@ -140,7 +140,7 @@ static bool draw_to(const char *path, enum canvas_form form, const struct facts 
 static bool show_run(const struct scenario *scenario, const struct turning_point *turning,
                      const struct arguments *arguments) {
     struct run_options options = {
-        .skips_claims = true, .keep_probes = true, .stop_at_violation = true, .catches_assertions = true};
+        .keep = KEEP_STEPS, .checks = CHECKS_NO_CLAIMS, .stop_at_violation = true, .catches_assertions = true};
     sim_time decided_at = turning_decided_at(turning);
     struct report_style style = {.colour = wants_colour(stdout), .decided_at = decided_at > 0 ? decided_at : 0};
     struct run *run = evaluate(scenario, &options, &evaluation_of_rows);

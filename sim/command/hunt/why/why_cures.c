@@ -228,10 +228,10 @@ static void print_last_line(const struct answer *answer) {
     } else if (search->tried > 0) {
         rest = phrase_of("%s · %u changes tried", rest.text, search->tried);
     }
-    const bool lacks_evidence = findings_find_lack(&search->goal.account.findings) != NULL;
+    const bool lacks_evidence = findings_find_lack(&search->goal.report.findings) != NULL;
     const enum verdict otherwise = lacks_evidence ? VERDICT_INCONCLUSIVE : VERDICT_HOLDS;
     report_last_line(answer->fails ? VERDICT_VIOLATED : otherwise,
-                     last_line_of(&search->goal.account.findings, search->goal.scenario), rest.text, stdout);
+                     last_line_of(&search->goal.report.findings, search->goal.scenario), rest.text, stdout);
 }
 
 static bool needs_no_search(const struct cure_search *search) {
@@ -355,7 +355,7 @@ static void put_shared_members(const struct answer *answer, struct json_writer *
     json_put_string(json, "scenario", search->goal.scenario->path);
     json_put_seed(json, "seed", search->goal.scenario->seed);
     json_put_count(json, "failing_seeds", fails ? search->first_failing_seeds : 0);
-    json_put_string(json, "failure", fails ? finding_words(&search->goal.account.findings.items[0]).text : NULL);
+    json_put_string(json, "failure", fails ? finding_words(&search->goal.report.findings.items[0]).text : NULL);
     json_put_bool(json, "stopped", answer->is_partial);
     why_settings_put_changes(&answer->calls, json);
     if (cure_search_has_cure(search)) {
@@ -380,7 +380,7 @@ static void print_json(const struct answer *answer) {
     json_begin_object_lines(&json, NULL);
     put_shared_members(answer, &json);
     json_put_string(&json, "finding", search->obstacle != CURE_NO_FINDING ? name_goal(&search->goal) : NULL);
-    findings_put(&search->goal.account.findings, &json);
+    findings_put(&search->goal.report.findings, &json);
     json_put_string(&json, "no_cure", lack.text[0] != '\0' ? lack.text : NULL);
     put_offers(answer, "cures", CHANGE_CURES, &json);
     put_offers(answer, "helps", CHANGE_HELPS, &json);
@@ -413,7 +413,7 @@ static void show_progress(const struct cure_search *search) {
 }
 
 static enum exit_status refuse_name(const struct cure_search *search) {
-    const struct findings *findings = &search->goal.account.findings;
+    const struct findings *findings = &search->goal.report.findings;
     struct phrase names = {""};
     for (uint32_t i = 0; i < findings->count; i++) {
         const char *name = finding_kinds[findings->items[i].fact.kind].name;
@@ -469,7 +469,7 @@ static enum exit_status show(struct answer *answer, const struct invocation *lin
     if (answer->fails) {
         return EXIT_BROKE;
     }
-    const struct run_finding *lack = findings_find_lack(&search->goal.account.findings);
+    const struct run_finding *lack = findings_find_lack(&search->goal.report.findings);
     if (lack != NULL) {
         fprintf(stderr, "spacelike why: no verdict: %s\n", lack->subject.text);
         return EXIT_INCONCLUSIVE;
@@ -500,7 +500,7 @@ enum exit_status why_cures(const struct scenario *scenario, const struct invocat
         print_goal(search);
     }
     cure_search_run(search);
-    answer->fails = findings_count(&search->goal.account.findings, FINDING_FAILURE) > 0;
+    answer->fails = findings_count(&search->goal.report.findings, FINDING_FAILURE) > 0;
     if (search->offer_count > 0) {
         progress_print("comparing the %s", cure_search_has_cure(search) ? "cures" : "changes");
         answer->prices = prices_find(search);

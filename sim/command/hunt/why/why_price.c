@@ -65,7 +65,7 @@ static void add_finding(struct remarks *remarks, struct phrase start, const stru
 static const char *name_effect(const struct cure_search *search, const struct run_finding *after) {
     const struct run_finding *before = findings_find_alike(search->unchanged, after);
     if (before == NULL) {
-        const struct cell total = cells_total(&search->goal.account.cells.periods[after->fact.period]);
+        const struct cell total = cells_total(&search->goal.report.cells.periods[after->fact.period]);
         return after->fact.kind == FINDING_REQUESTS_FAIL && cell_failed_share(&total) >= after->fact.value
                    ? "Remaining problem"
                    : "New problem";
@@ -104,7 +104,7 @@ static void add_fragility(struct remarks *remarks, const struct choice_setting *
 /* Names the region in which the median grows most. */
 static void add_latency(struct remarks *remarks, const struct cure_goal *goal, const struct tried_change *offer,
                         int access) {
-    const struct period_cells *normal = &goal->account.cells.periods[NORMAL_PERIOD];
+    const struct period_cells *normal = &goal->report.cells.periods[NORMAL_PERIOD];
     struct phrase words = {""};
     double most_s = 0;
     for (uint32_t region = 0; region < goal->setting.region_count; region++) {

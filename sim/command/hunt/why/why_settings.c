@@ -303,13 +303,13 @@ static void print_json(const struct scenario *scenario, const struct call_cures 
 
 /* This search only explains a failure. A warning about the clients' service is still something to explain. */
 static void tell_no_failure(const struct scenario *scenario) {
-    struct run_account *account = memory_new(1, sizeof *account);
+    struct run_report *report = memory_new(1, sizeof *report);
     const struct run_finding *worst = NULL;
     if (!scenario_has_programs(scenario)) { /* they take too long for another run */
-        struct run *run = evaluate(scenario, &(struct run_options){.is_lean = true}, NULL);
-        run_report_take(run, NULL, account);
+        struct run *run = evaluate(scenario, &(struct run_options){.keep = KEEP_ONLY_METRICS}, NULL);
+        run_report_take(run, NULL, report);
         run_free(run);
-        worst = findings_find_worst(&account->findings);
+        worst = findings_find_worst(&report->findings);
     }
     if (worst == NULL || scenario->workload_count == 0) {
         why_report_no_goal(scenario);
@@ -325,7 +325,7 @@ static void tell_no_failure(const struct scenario *scenario) {
         report_wrapped(stdout, words.bytes, 0, 0);
         text_free(&words);
     }
-    free(account);
+    free(report);
 }
 
 /* Says so if the run tests nothing. */
@@ -333,7 +333,7 @@ static bool lacks_evidence(const struct scenario *scenario) {
     if (scenario_has_programs(scenario)) { /* they take too long for another run */
         return false;
     }
-    struct run *run = evaluate(scenario, &(struct run_options){.is_lean = true}, &evaluation_of_rows);
+    struct run *run = evaluate(scenario, &(struct run_options){.keep = KEEP_ONLY_METRICS}, &evaluation_of_rows);
     const struct reason *reason = result_missing_evidence(run->result);
     if (reason != NULL) {
         fprintf(stderr, "spacelike why: no verdict, because %s\n", reason_words(reason).text);

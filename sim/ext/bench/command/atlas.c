@@ -26,7 +26,7 @@ static void bench_design(struct bench *bench, const char *set) {
         struct text text = {0};
         atlas_add_scenario(design, i, &text);
         struct scenario *alone = bench_scenario(text.bytes, built_in_models(), NULL);
-        run_free(evaluate(alone, &(struct run_options){.skips_claims = true}, &evaluation_of_rows));
+        run_free(evaluate(alone, &(struct run_options){.checks = CHECKS_NO_CLAIMS}, &evaluation_of_rows));
         scenario_free(alone);
         text_free(&text);
     }

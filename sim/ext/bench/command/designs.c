@@ -46,7 +46,7 @@ static struct scenario *read_case(const struct design_case *design, bool is_quic
 static struct bench_sample run_design(const struct scenario *scenario) {
     double start = bench_seconds();
     struct run *run =
-        evaluate(scenario, &(struct run_options){.skips_claims = true, .keep_probes = true, .is_lean = true},
+        evaluate(scenario, &(struct run_options){.keep = KEEP_STEPS | KEEP_ONLY_METRICS, .checks = CHECKS_NO_CLAIMS},
                  &evaluation_of_rows);
     struct load_ended ended = load_ended(run->load);
     struct bench_sample sample = {.seconds = bench_seconds() - start,

@@ -54,13 +54,13 @@ static void write_all_traces(const struct run *run) {
 
 /* With the claims, the findings and the summary in JSON. */
 static struct run *execute_fully(const struct scenario *scenario) {
-    struct run_account *account = memory_new(1, sizeof *account);
-    struct run *run = evaluate(scenario, &(struct run_options){.keep_probes = true}, NULL);
-    run_report_take(run, NULL, account);
+    struct run_report *report = memory_new(1, sizeof *report);
+    struct run *run = evaluate(scenario, &(struct run_options){.keep = KEEP_STEPS}, NULL);
+    run_report_take(run, NULL, report);
     struct text summary = {0};
     summary_json(run, "", &(struct summary_host){.version = "", .build = "", .is_deterministic = -1}, &summary);
     text_free(&summary);
-    free(account);
+    free(report);
     return run;
 }
 
@@ -71,10 +71,10 @@ static int run_trial(void *context, uint64_t task, struct text *out) {
     (void)task;
     double start = bench_seconds(), bytes_before = peak_bytes();
     struct scenario *scenario = growth_scenario(trial->growth, trial->size);
-    struct run *run =
-        trial->growth->kind >= GROWTH_BACKLOG
-            ? execute_fully(scenario)
-            : evaluate(scenario, &(struct run_options){.skips_claims = true, .keep_probes = true}, &evaluation_of_rows);
+    struct run *run = trial->growth->kind >= GROWTH_BACKLOG
+                          ? execute_fully(scenario)
+                          : evaluate(scenario, &(struct run_options){.keep = KEEP_STEPS, .checks = CHECKS_NO_CLAIMS},
+                                     &evaluation_of_rows);
     story_tell(run, &story);
     if (trial->growth->kind == GROWTH_TRACES) {
         write_all_traces(run);

@@ -93,7 +93,7 @@ static struct scenario *read_shipped(const struct growth_case *growth, uint32_t 
 static uint32_t seconds_for(const struct growth_case *growth, uint64_t events) {
     enum { MOST_SECONDS = 1000 };
     struct scenario *scenario = read_shipped(growth, MOST_SECONDS);
-    struct run *run = run_prepare(scenario, &(struct run_options){.skips_claims = true});
+    struct run *run = run_prepare(scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS});
     run_advance(run, scenario->duration, events);
     uint32_t seconds = (uint32_t)(world_now(run->world) / SIM_SECOND) + 1;
     run_free(run);

@@ -18,7 +18,7 @@ static double median_of(double *seconds) {
 
 void bench_snapshots(struct bench *bench) {
     struct scenario *scenario = bench_raft_scenario("500/s");
-    struct run *run = run_prepare(scenario, &(struct run_options){.skips_claims = true, .keep_probes = true});
+    struct run *run = run_prepare(scenario, &(struct run_options){.keep = KEEP_STEPS, .checks = CHECKS_NO_CLAIMS});
     run_advance(run, SNAPSHOT_AT, UINT64_MAX);
     struct snapshot *first = run_save(run, NULL);
     double save[SNAPSHOTS], like[SNAPSHOTS], restore[SNAPSHOTS];
@@ -65,7 +65,7 @@ static double bytes_of(struct content content) {
              "  \"arrivals\": {\"poisson\": \"1/s\"}}}",
              content.nodes, content.clients);
     struct scenario *scenario = bench_scenario(text, built_in_models(), NULL);
-    struct run *run = run_prepare(scenario, &(struct run_options){.skips_claims = true});
+    struct run *run = run_prepare(scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS});
     double bytes = (double)(world_state(run->world)->used + world_inputs(run->world)->used);
     run_free(run);
     scenario_free(scenario);

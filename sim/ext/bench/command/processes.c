@@ -172,7 +172,7 @@ static struct run *prepare(const char *model, uint64_t nodes, struct scenario **
              " \"systems\": {\"%s\": {\"model\": \"%s\", \"nodes\": %llu}}}",
              model, model, (unsigned long long)nodes);
     *scenario = bench_scenario(text, &model_list, NULL);
-    return run_prepare(*scenario, &(struct run_options){.skips_claims = true});
+    return run_prepare(*scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS});
 }
 
 static double fastest(double best, double start, uint64_t units) {

@@ -47,7 +47,7 @@ static double count_writes(const struct history *history) {
 /* Times the whole run except for its final checks; `writes` may be NULL. */
 static struct bench_sample run_scenario(const struct scenario *scenario, bool is_quick, double *writes) {
     double start = bench_seconds();
-    struct run *run = run_prepare(scenario, &(struct run_options){.skips_claims = true});
+    struct run *run = run_prepare(scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS});
     run_advance(run, is_quick ? scenario->duration / 20 : scenario->duration, UINT64_MAX);
     struct bench_sample sample = {bench_seconds() - start, (double)world_events(run->world),
                                   (double)world_now(run->world) / 1e9, (double)load_history(run->load)->count};
@@ -99,7 +99,7 @@ static void measure_operations(struct bench *bench, const char *name, const char
 
 static void measure_judging(struct bench *bench) {
     struct scenario *scenario = bench_scenario(quorum_text, built_in_models(), NULL);
-    struct run *run = run_prepare(scenario, &(struct run_options){.skips_claims = true});
+    struct run *run = run_prepare(scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS});
     run_advance(run, scenario->duration / (bench->quick ? 10 : 1), UINT64_MAX);
     double best = 0;
     for (int i = 0; i < REPETITIONS; i++) {
@@ -119,7 +119,7 @@ static void measure_judging(struct bench *bench) {
 static void measure_restart(struct bench *bench) {
     struct scenario *scenario =
         bench_scenario(restart_text, built_in_models(), bench->quick ? "workload.until=5s" : NULL);
-    struct run *run = run_prepare(scenario, &(struct run_options){.skips_claims = true});
+    struct run *run = run_prepare(scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS});
     run_advance(run, scenario->duration * 3 / 5, UINT64_MAX);
     double best = 0;
     for (int i = 0; i < REPETITIONS; i++) {

@@ -84,7 +84,7 @@ static void add_capacity(const struct capacity *capacity, struct text *out) {
 }
 
 static void add_fullest(const struct capacity *capacity, struct text *out) {
-    const struct resource *first = capacity->fullness.resources;
+    const struct resource *first = capacity->utilisation.resources;
     if (first == NULL) {
         text_add(out, "nothing that is measured");
     } else {
@@ -108,8 +108,8 @@ static void print_resources(const struct capacity *capacity) {
     table_cell(&table, "busy at %s", load_word(capacity, capacity->held).text);
     table_cell(&table, "full at about");
     table_end_row(&table);
-    for (uint32_t i = 0; i < capacity->fullness.count && i < MOST_SHOWN; i++) {
-        const struct resource *resource = &capacity->fullness.resources[i];
+    for (uint32_t i = 0; i < capacity->utilisation.count && i < MOST_SHOWN; i++) {
+        const struct resource *resource = &capacity->utilisation.resources[i];
         struct text words = {0};
         resource_words(resource, &words);
         if (i == 0 || resource->share >= 0.005) {
@@ -127,7 +127,7 @@ static void print_resources(const struct capacity *capacity) {
 }
 
 static void print_one(const struct capacity *capacity) {
-    const struct resource *resources = capacity->fullness.resources;
+    const struct resource *resources = capacity->utilisation.resources;
     struct text out = {0};
     text_add(&out, "Capacity: ");
     add_capacity(capacity, &out);
@@ -151,7 +151,7 @@ static void print_one(const struct capacity *capacity) {
         resource_words(&resources[capacity->next], &out);
         text_add(&out, ", at about %s\n", load_word(capacity, capacity->full_at[capacity->next]).text);
     }
-    for (uint32_t i = 1; i < capacity->fullness.count; i++) {
+    for (uint32_t i = 1; i < capacity->utilisation.count; i++) {
         if (resources[i].share >= long_full && isinf(capacity->full_at[i]) && resources[i].kind != RESOURCE_SYNCS) {
             text_add(&out, "Full even at half that load, but no expectation notices: ");
             resource_words(&resources[i], &out);
@@ -160,10 +160,10 @@ static void print_one(const struct capacity *capacity) {
     }
     fputs(out.bytes, stdout);
     text_free(&out);
-    if (capacity->fullness.count > 0) {
+    if (capacity->utilisation.count > 0) {
         print_resources(capacity);
     }
-    if (capacity->fullness.count > 0 && resources[0].share >= nearly_full && resources[0].kind != RESOURCE_SYNCS &&
+    if (capacity->utilisation.count > 0 && resources[0].share >= nearly_full && resources[0].kind != RESOURCE_SYNCS &&
         !capacity->counts_clients && capacity->brief == NULL) {
         printf("\nnote: a backlog may be growing at this load, so a longer run may find a lower capacity\n");
     }
@@ -458,20 +458,20 @@ static struct capacity_options options_of(const struct study *study) {
 }
 
 static void find_findings(struct study *study) {
-    struct run_account *account = memory_new(1, sizeof *account);
+    struct run_report *report = memory_new(1, sizeof *report);
     struct text errors = {0}; /* the search has read the same scenarios, so only a signal can be one */
     for (uint64_t point = 0; point < study->done && errors.length == 0; point++) {
         const struct capacity *capacity = &study->capacities[point];
         const struct scenario *tried = capacity->brief != NULL ? capacity->brief : study->scenarios[point];
         if (capacity->findings != NULL && described_load(capacity) == capacity->held) {
             study->findings[point] = findings_copy(capacity->findings);
-        } else if (capacity_account(tried, built_in_models(), described_load(capacity), capacity->seed, account,
-                                    &errors)) {
-            study->findings[point] = findings_copy(&account->findings);
+        } else if (capacity_report(tried, built_in_models(), described_load(capacity), capacity->seed, report,
+                                   &errors)) {
+            study->findings[point] = findings_copy(&report->findings);
         }
     }
     text_free(&errors);
-    free(account);
+    free(report);
 }
 
 /* People should know this before they wait. */

@@ -54,7 +54,7 @@ struct bracket {
     double held, failed; /* the highest load that held, and the lowest that failed; 0: none so far */
     struct text failure;
     bool is_backlog; /* one grows at `failed` */
-    struct fullness fullness;
+    struct utilisation utilisation;
     struct findings *findings; /* as in struct capacity */
     struct scenario *brief;    /* as in struct capacity */
     double settling_s;         /* with `brief`, as in struct knee */
@@ -110,7 +110,7 @@ static bool meets_requirements(const struct run *run, struct text *failure) {
 struct trial {
     struct text failure; /* empty: the load holds */
     bool is_backlog;
-    struct fullness fullness;
+    struct utilisation utilisation;
     struct findings *findings; /* only if the load holds */
     struct so_far operations;
     struct later_work later;
@@ -119,7 +119,7 @@ struct trial {
 
 static void trial_free(struct trial *trial) {
     text_free(&trial->failure);
-    fullness_free(&trial->fullness);
+    utilisation_free(&trial->utilisation);
     free(trial->findings);
 }
 
@@ -142,17 +142,18 @@ static double failed_share(struct so_far operations) {
 }
 
 /* The share of the resource that fills up first; 0: none is measured. */
-static double fullest_share(const struct fullness *fullness) {
+static double fullest_share(const struct utilisation *utilisation) {
     double share = 0;
-    for (uint32_t i = 0; i < fullness->count; i++) {
-        share = fullness->resources[i].kind != RESOURCE_SYNCS ? fmax(share, fullness->resources[i].share) : share;
+    for (uint32_t i = 0; i < utilisation->count; i++) {
+        share = utilisation->resources[i].kind != RESOURCE_SYNCS ? fmax(share, utilisation->resources[i].share) : share;
     }
     return share;
 }
 
 static void judge_trial(const struct search *search, const struct run *run, struct backlogs *backlogs,
                         struct trial *trial) {
-    const struct backlog_growth growth = backlogs_find_growth(backlogs, fullest_share(&trial->fullness) >= full_share);
+    const struct backlog_growth growth =
+        backlogs_find_growth(backlogs, fullest_share(&trial->utilisation) >= full_share);
     trial->is_backlog = growth.per_second > 0;
     if (meets_requirements(run, &trial->failure)) {
         if (trial->is_backlog) {
@@ -164,8 +165,10 @@ static void judge_trial(const struct search *search, const struct run *run, stru
 }
 
 static struct run_options trial_options(struct backlogs **backlogs) {
-    return (struct run_options){
-        .is_one_of_many = true, .is_lean = true, .progress = on_progress, .progress_context = (void *)backlogs};
+    return (struct run_options){.keep = KEEP_ONLY_METRICS,
+                                .checks = CHECKS_DEFER_SOMETIMES,
+                                .progress = on_progress,
+                                .progress_context = (void *)backlogs};
 }
 
 static void add_failure(const struct run_finding *failure, struct trial *trial) {
@@ -173,14 +176,14 @@ static void add_failure(const struct run_finding *failure, struct trial *trial) 
 }
 
 /* The findings take time, so only a load that holds otherwise gets them. */
-static void take_findings(struct run *run, struct run_account *account, struct trial *trial) {
+static void take_findings(struct run *run, struct run_report *report, struct trial *trial) {
     if (run->was_stopped || trial->failure.length > 0) {
         return;
     }
     evaluation_finish(run);
-    run_report_take(run, NULL, account);
-    trial->findings = findings_copy(&account->findings);
-    const struct run_finding *failure = account_failure(account);
+    run_report_take(run, NULL, report);
+    trial->findings = findings_copy(&report->findings);
+    const struct run_finding *failure = run_report_first_failure(report);
     for (const struct run_expectation *it = run->result->expectations;
          it < run->result->expectations + run->result->expectation_count; it++) {
         const bool is_bound = it->expectation->kind == EXPECT_METRIC && is_requirement(it->expectation);
@@ -211,12 +214,12 @@ static struct trial run_trial(struct search *search, uint64_t seed, double load)
     }
     struct backlogs *backlogs = NULL;
     const struct run_options running = trial_options(&backlogs);
-    struct run_account *account = memory_new(1, sizeof *account);
+    struct run_report *report = memory_new(1, sizeof *report);
     struct run *run = evaluation_begin(scenario, &running, &(struct evaluation_plan){.control = CONTROL_IF_NEEDED});
     backlogs = backlogs_new(run);
-    trial.fullness = fullness_measure(run);
+    trial.utilisation = utilisation_measure(run);
     if (run->was_stopped) {
-        fullness_free(&trial.fullness);
+        utilisation_free(&trial.utilisation);
         stop_search(search);
     } else {
         trial.operations = measures_follow(run->measures);
@@ -227,8 +230,8 @@ static struct trial run_trial(struct search *search, uint64_t seed, double load)
         trial.later = later_work_of(run);
         judge_trial(search, run, backlogs, &trial);
     }
-    take_findings(run, account, &trial);
-    free(account);
+    take_findings(run, report, &trial);
+    free(report);
     backlogs_free(backlogs);
     run_free(run);
     scenario_free(scenario);
@@ -251,7 +254,7 @@ static void judge_later_work(struct search *search, uint64_t seed, double load, 
         load = load_dial_round(&search->dial, load / 4);
         struct trial lower = run_trial(search, seed, load);
         const bool is_clearly_less = allowed_share(lower.later.lost, lower.later.count) < usual.lost;
-        const bool is_busy = fullest_share(&lower.fullness) >= 0.5;
+        const bool is_busy = fullest_share(&lower.utilisation) >= 0.5;
         helps = lower.later.lost > 0 && (is_busy || is_clearly_less);
         usual = lower.later;
         trial_free(&lower);
@@ -280,7 +283,7 @@ static void judge_as_written(const struct search *search, uint64_t seed, double 
     struct backlogs *none = NULL;
     const struct run_options running = trial_options(&none);
     struct run *run = evaluate(scenario, &running, NULL);
-    const struct run_finding failure = run_report_failure(run);
+    const struct run_finding failure = run_report_failure_of(run);
     if (failure.fact.kind != FINDING_KINDS && !run->was_stopped) {
         add_failure(&failure, trial);
     }
@@ -299,10 +302,10 @@ static void try_load(struct search *search, struct bracket *bracket, double load
     }
     const bool holds = trial.failure.length == 0;
     if (holds || bracket->held == 0) {
-        fullness_free(&bracket->fullness);
-        bracket->fullness = trial.fullness;
+        utilisation_free(&bracket->utilisation);
+        bracket->utilisation = trial.utilisation;
     } else {
-        fullness_free(&trial.fullness);
+        utilisation_free(&trial.utilisation);
     }
     if (holds) {
         if (bracket->failed == 0) {
@@ -322,7 +325,7 @@ static void try_load(struct search *search, struct bracket *bracket, double load
 
 static void bracket_free(struct bracket *bracket) {
     text_free(&bracket->failure);
-    fullness_free(&bracket->fullness);
+    utilisation_free(&bracket->utilisation);
     free(bracket->findings);
     scenario_free(bracket->brief);
 }
@@ -382,8 +385,7 @@ static void skip_start_up(struct search *search, uint64_t seed) {
     struct scenario *idle = load_dial_turn(&search->dial, search->options->models, search->dial.least, seed, &errors);
     if (idle != NULL) {
         struct backlogs *none = NULL;
-        struct run *run = run_prepare(idle, &(struct run_options){.skips_claims = true,
-                                                                  .is_one_of_many = true,
+        struct run *run = run_prepare(idle, &(struct run_options){.checks = CHECKS_NO_CLAIMS | CHECKS_DEFER_SOMETIMES,
                                                                   .progress = on_progress,
                                                                   .progress_context = (void *)&none});
         const sim_time ready = ready_at(run, longest);
@@ -408,7 +410,7 @@ static void allow_usual_failures(struct search *search, uint64_t seed, double st
     }
     double load = load_dial_round(&search->dial, start);
     struct trial trial = run_trial(search, seed, load);
-    while (!search->has_failed && trial.operations.failed > 0 && fullest_share(&trial.fullness) >= 0.5 &&
+    while (!search->has_failed && trial.operations.failed > 0 && fullest_share(&trial.utilisation) >= 0.5 &&
            load > search->dial.least) {
         trial_free(&trial);
         load = load_dial_round(&search->dial, load / 4);
@@ -440,7 +442,7 @@ static double next_load(const struct search *search, const struct bracket *brack
 
 /* The load at which the fullest resource would be nearly full; 0 if that is no better a step than doubling. */
 static double suggested_load(const struct load_dial *dial, const struct bracket *bracket) {
-    const double share = fullest_share(&bracket->fullness);
+    const double share = fullest_share(&bracket->utilisation);
     if (dial->counts_clients || bracket->failed > 0 || share < least_telling_share || share > suggested_share / 2) {
         return 0;
     }
@@ -519,7 +521,7 @@ static struct bracket find_limit(struct search *search, uint64_t seed, const str
                               .held = knee.held,
                               .failed = knee.failed,
                               .is_backlog = knee.failed > 0,
-                              .fullness = knee.fullness,
+                              .utilisation = knee.utilisation,
                               .brief = knee.brief,
                               .settling_s = knee.settling_s};
     if (knee.failed > 0) {
@@ -548,10 +550,10 @@ static double estimate_full_at(const struct resource *resource, double load, con
 /* The resource after the first that would be full at the lowest load; 0: none. Threads and connections that are about
  * as full as the first only wait for it. */
 static uint32_t find_next(const struct capacity *capacity) {
-    const struct resource *resources = capacity->fullness.resources;
+    const struct resource *resources = capacity->utilisation.resources;
     double lowest = INFINITY;
     uint32_t next = 0;
-    for (uint32_t i = 1; i < capacity->fullness.count; i++) {
+    for (uint32_t i = 1; i < capacity->utilisation.count; i++) {
         bool only_waits = resource_may_wait_for(&resources[i], &resources[0]) &&
                           resources[i].share >= resources[0].share * (1 - 2 * precision);
         if (!only_waits && capacity->full_at[i] < lowest) {
@@ -564,7 +566,7 @@ static uint32_t find_next(const struct capacity *capacity) {
 
 /* What was already as full at half the load is not what broke the expectations, such as slow consumers. */
 static void pass_over_steady(const struct capacity *capacity) {
-    struct resource *resources = capacity->fullness.resources;
+    struct resource *resources = capacity->utilisation.resources;
     uint32_t next = find_next(capacity);
     if (next > 0 && isinf(capacity->full_at[0]) && resources[0].kind != RESOURCE_SYNCS) {
         const struct resource steady = resources[0];
@@ -576,7 +578,7 @@ static void pass_over_steady(const struct capacity *capacity) {
 }
 
 static void look_ahead(struct search *search, struct capacity *capacity) {
-    const struct fullness *fullness = &capacity->fullness;
+    const struct utilisation *utilisation = &capacity->utilisation;
     struct bracket half = {.seed = capacity->seed};
     const struct load_dial whole = search->dial;
     const bool is_skipped = (capacity->brief != NULL && search->options->skips_next) || search->options->near > 0;
@@ -584,26 +586,26 @@ static void look_ahead(struct search *search, struct capacity *capacity) {
         search->dial = load_dial_of(capacity->brief);
     }
     double load = load_dial_round(&search->dial, capacity->held / 2);
-    if (load < capacity->held && fullness->count > 0 && !search->has_failed && !is_skipped) {
+    if (load < capacity->held && utilisation->count > 0 && !search->has_failed && !is_skipped) {
         try_load(search, &half, load);
     } else {
         load = 0;
     }
     search->dial = whole;
     free(capacity->full_at);
-    capacity->full_at = memory_new(fullness->count, sizeof *capacity->full_at);
-    for (uint32_t i = 0; i < fullness->count; i++) {
-        const struct resource *resource = &fullness->resources[i];
+    capacity->full_at = memory_new(utilisation->count, sizeof *capacity->full_at);
+    for (uint32_t i = 0; i < utilisation->count; i++) {
+        const struct resource *resource = &utilisation->resources[i];
         capacity->full_at[i] =
-            estimate_full_at(resource, capacity->held, fullness_find(&half.fullness, resource), load);
+            estimate_full_at(resource, capacity->held, utilisation_find(&half.utilisation, resource), load);
     }
     /* Closed clients keep the limiting resource busy over a wide range, and so does a leader that batches. */
     if (!capacity->counts_clients && capacity->brief == NULL) {
         pass_over_steady(capacity);
     }
-    if (fullness->count > 0 && isfinite(capacity->full_at[0]) && fullness->resources[0].kind >= RESOURCE_POOL) {
+    if (utilisation->count > 0 && isfinite(capacity->full_at[0]) && utilisation->resources[0].kind >= RESOURCE_POOL) {
         /* The first is the cause, so it does not merely wait for something else. */
-        capacity->full_at[0] = fmin(capacity->full_at[0], capacity->held / fullness->resources[0].share);
+        capacity->full_at[0] = fmin(capacity->full_at[0], capacity->held / utilisation->resources[0].share);
     }
     capacity->next = find_next(capacity);
     bracket_free(&half);
@@ -635,10 +637,10 @@ static void adopt(struct capacity *capacity, struct bracket *bracket) {
     capacity->failed = bracket->failed;
     capacity->failure = bracket->failure;
     capacity->is_backlog = bracket->is_backlog;
-    capacity->fullness = bracket->fullness;
+    capacity->utilisation = bracket->utilisation;
     capacity->findings = bracket->findings;
     if (capacity->outcome == CAPACITY_NONE) {
-        fullness_free(&capacity->fullness);
+        utilisation_free(&capacity->utilisation);
     }
     *bracket = (struct bracket){0};
 }
@@ -795,7 +797,7 @@ static bool is_settled(const struct search *search, const struct lowest_limits *
         return true;
     }
     return search->options->may_stop_early && seeds == STEADY_SEEDS && last->brief != NULL &&
-           last->seed == search->options->first_seed && !luck_places_leader(search->dial.scenario);
+           last->seed == search->options->first_seed && !seeds_place_leader(search->dial.scenario);
 }
 
 static void search_seeds(struct search *search, struct capacity *capacity) {
@@ -848,7 +850,8 @@ static bool has_requests(const struct search *search, uint64_t seed) {
     if (scenario == NULL) {
         return true; /* the search reports why */
     }
-    struct run *run = run_prepare(scenario, &(struct run_options){.is_lean = true, .skips_claims = true});
+    struct run *run =
+        run_prepare(scenario, &(struct run_options){.keep = KEEP_ONLY_METRICS, .checks = CHECKS_NO_CLAIMS});
     bool has_asked = false;
     for (uint64_t events = 1; events > 0 && !has_asked && stop_signal() == 0;) {
         events = run_advance(run, scenario->duration, 1000);
@@ -888,7 +891,7 @@ bool capacity_find(const struct scenario *scenario, const struct capacity_option
 
 void capacity_free(struct capacity *capacity) {
     text_free(&capacity->failure);
-    fullness_free(&capacity->fullness);
+    utilisation_free(&capacity->utilisation);
     free(capacity->full_at);
     capacity->full_at = NULL;
     free(capacity->findings);
@@ -935,8 +938,8 @@ bool capacity_holds(const struct scenario *scenario, const struct model_list *mo
     return bracket.held > 0;
 }
 
-bool capacity_account(const struct scenario *scenario, const struct model_list *models, double load, uint64_t seed,
-                      struct run_account *account, struct text *errors) {
+bool capacity_report(const struct scenario *scenario, const struct model_list *models, double load, uint64_t seed,
+                     struct run_report *report, struct text *errors) {
     const struct capacity_options options = {.models = models};
     struct search search = {.options = &options, .dial = load_dial_of(scenario), .errors = errors};
     skip_start_up(&search, seed);
@@ -947,7 +950,7 @@ bool capacity_account(const struct scenario *scenario, const struct model_list *
     struct backlogs *none = NULL;
     const struct run_options running = trial_options(&none);
     struct run *run = evaluate(turned, &running, NULL);
-    run_report_take(run, NULL, account);
+    run_report_take(run, NULL, report);
     if (run->was_stopped) {
         stop_search(&search);
     }

@@ -53,12 +53,12 @@ struct capacity {
 
     /* These describe the runs of the seed whose limit is the capacity. */
     uint64_t seed;
-    double held, failed;       /* the loads on both sides of its limit; 0: there is none */
-    struct text failure;       /* the first expectation that fails at `failed`, with its value */
-    struct scenario *brief;    /* the short run at `held`; NULL: whole runs have decided */
-    bool is_backlog;           /* a backlog grows at `failed`; `failure` names it if no expectation fails */
-    struct fullness fullness;  /* at `held` */
-    struct findings *findings; /* likewise; NULL: short runs have decided, or another process */
+    double held, failed;            /* the loads on both sides of its limit; 0: there is none */
+    struct text failure;            /* the first expectation that fails at `failed`, with its value */
+    struct scenario *brief;         /* the short run at `held`; NULL: whole runs have decided */
+    bool is_backlog;                /* a backlog grows at `failed`; `failure` names it if no expectation fails */
+    struct utilisation utilisation; /* at `held` */
+    struct findings *findings;      /* likewise; NULL: short runs have decided, or another process */
     /* For each of these resources, the load at which it would be full if nothing else were; infinite if it does not
      * grow with the load, or cannot fill up. Estimated from its share at half the load. */
     double *full_at;
@@ -80,11 +80,11 @@ bool capacity_needs_whole_runs(const struct scenario *scenario); /* because of a
 bool capacity_holds(const struct scenario *scenario, const struct model_list *models, double load, uint64_t seed,
                     struct text *errors);
 
-/* Fills in the account of one run at this load, with the start-up left out as in a search. False, with `errors`, if the
+/* Fills in the report of one run at this load, with the start-up left out as in a search. False, with `errors`, if the
  * scenario is not valid at it, or a signal has stopped the run. */
-struct run_account;
-bool capacity_account(const struct scenario *scenario, const struct model_list *models, double load, uint64_t seed,
-                      struct run_account *account, struct text *errors);
+struct run_report;
+bool capacity_report(const struct scenario *scenario, const struct model_list *models, double load, uint64_t seed,
+                     struct run_report *report, struct text *errors);
 
 bool capacity_is_enough(const struct capacity *capacity, double load);
 

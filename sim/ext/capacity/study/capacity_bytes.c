@@ -6,12 +6,13 @@
 
 /* All but the short run, whose text follows. */
 static void carry(struct capacity *it, uint32_t node_count, struct parcel *parcel) {
-    struct fullness *fullness = &it->fullness;
+    struct utilisation *utilisation = &it->utilisation;
     parcel_carry(parcel, it, sizeof *it);
     parcel_carry(parcel, &node_count, sizeof node_count);
-    fullness->resources = parcel_carry_array(parcel, fullness->resources, fullness->count, sizeof *fullness->resources);
-    fullness->rates = parcel_carry_array(parcel, fullness->rates, node_count, sizeof *fullness->rates);
-    it->full_at = parcel_carry_array(parcel, it->full_at, fullness->count, sizeof *it->full_at);
+    utilisation->resources =
+        parcel_carry_array(parcel, utilisation->resources, utilisation->count, sizeof *utilisation->resources);
+    utilisation->rates = parcel_carry_array(parcel, utilisation->rates, node_count, sizeof *utilisation->rates);
+    it->full_at = parcel_carry_array(parcel, it->full_at, utilisation->count, sizeof *it->full_at);
     it->failure.bytes = parcel_carry_array(parcel, it->failure.bytes, it->failure.length, 1);
     it->failure.capacity = it->failure.length;
 }

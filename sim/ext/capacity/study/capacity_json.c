@@ -3,7 +3,7 @@
 #include "sim/report/load_words.h"
 
 static void put_resource(const struct capacity *capacity, uint32_t index, const char *key, struct json_writer *json) {
-    const struct resource *resource = &capacity->fullness.resources[index];
+    const struct resource *resource = &capacity->utilisation.resources[index];
     json_begin_object(json, key);
     json_put_string(json, "name", resource_name(resource).text);
     json_put_string(json, "where", resource_place(resource).text);
@@ -47,7 +47,7 @@ void capacity_put_json(const struct capacity *capacity, struct json_writer *json
         json_put_null(json, "next");
     }
     json_begin_array_lines(json, "resources");
-    for (uint32_t i = 0; i < capacity->fullness.count; i++) {
+    for (uint32_t i = 0; i < capacity->utilisation.count; i++) {
         put_resource(capacity, i, NULL, json);
     }
     json_end(json);

@@ -87,7 +87,7 @@ static bool measure_at(const struct scenario *scenario, const struct model_list 
     const struct load_dial dial = load_dial_of(tried);
     /* If no load holds, the scenario's own shows why. */
     const double middle = capacity->outcome == CAPACITY_NONE ? capacity->own : capacity->load;
-    struct run_account *account = memory_new(1, sizeof *account);
+    struct run_report *report = memory_new(1, sizeof *report);
     bool is_good = true;
     *curve = (struct load_curve){
         .counts_clients = capacity->counts_clients, .outcome = capacity->outcome, .capacity = capacity->load};
@@ -95,12 +95,12 @@ static bool measure_at(const struct scenario *scenario, const struct model_list 
     for (uint32_t i = 0; i < loads.count && is_good; i++) {
         const double load = load_dial_round(&dial, middle * loads.items[i]);
         if (curve->count == 0 || load > curve->points[curve->count - 1].load) {
-            is_good = capacity_account(tried, models, load, capacity->seed, account, errors);
-            curve->points[curve->count] = point_of(&account->cells, kinds, load);
+            is_good = capacity_report(tried, models, load, capacity->seed, report, errors);
+            curve->points[curve->count] = point_of(&report->cells, kinds, load);
             curve->count += is_good;
         }
     }
-    free(account);
+    free(report);
     return is_good;
 }
 

@@ -27,7 +27,7 @@ static const double least_settling_s = 1, most_settling_s = 5;
 
 struct trial {
     struct scenario *scenario; /* NULL: it is not valid */
-    struct fullness fullness;
+    struct utilisation utilisation;
     double unserved; /* the share of the requests, or of the posts, that pile up */
     bool holds;
     double slowest_s; /* of the posts that have been pushed */
@@ -54,9 +54,9 @@ static struct backlog find_backlog(const struct run *run) {
 }
 
 /* Workers and pools are elastic: a far worker is busy all the time, while a near one takes the other posts. */
-static const struct resource *find_busiest(const struct fullness *fullness) {
+static const struct resource *find_busiest(const struct utilisation *utilisation) {
     const struct resource *busiest = NULL;
-    for (const struct resource *it = fullness->resources; it < fullness->resources + fullness->count; it++) {
+    for (const struct resource *it = utilisation->resources; it < utilisation->resources + utilisation->count; it++) {
         if (it->kind < RESOURCE_POOL && (busiest == NULL || it->share > busiest->share)) {
             busiest = it;
         }
@@ -64,8 +64,8 @@ static const struct resource *find_busiest(const struct fullness *fullness) {
     return busiest;
 }
 
-static double busiest_share(const struct fullness *fullness) {
-    return find_busiest(fullness) != NULL ? find_busiest(fullness)->share : 0;
+static double busiest_share(const struct utilisation *utilisation) {
+    return find_busiest(utilisation) != NULL ? find_busiest(utilisation)->share : 0;
 }
 
 static struct trial run_briefly(const struct scenario *scenario, struct feed_plan plan, uint64_t seed) {
@@ -73,16 +73,17 @@ static struct trial run_briefly(const struct scenario *scenario, struct feed_pla
     if (it.scenario == NULL) {
         return it;
     }
-    struct run *run = run_prepare(it.scenario, &(struct run_options){.is_lean = true, .skips_claims = true});
+    struct run *run =
+        run_prepare(it.scenario, &(struct run_options){.keep = KEEP_ONLY_METRICS, .checks = CHECKS_NO_CLAIMS});
     run_stop_judging(run);
     run_until(run, it.scenario->warmup);
     const struct backlog before = find_backlog(run);
-    struct fullness_watch *watch = fullness_begin(run, LOOKS);
-    while (fullness_next(watch) != SIM_NEVER) {
-        run_until(run, fullness_next(watch));
-        fullness_step(watch);
+    struct utilisation_watch *watch = utilisation_begin(run, LOOKS);
+    while (utilisation_next(watch) != SIM_NEVER) {
+        run_until(run, utilisation_next(watch));
+        utilisation_step(watch);
     }
-    it.fullness = fullness_end(watch);
+    it.utilisation = utilisation_end(watch);
     const struct backlog after = find_backlog(run);
     run_free(run);
 
@@ -98,7 +99,7 @@ static struct trial run_briefly(const struct scenario *scenario, struct feed_pla
 }
 
 static void trial_free(struct trial *trial) {
-    fullness_free(&trial->fullness);
+    utilisation_free(&trial->utilisation);
     scenario_free(trial->scenario);
 }
 
@@ -108,7 +109,7 @@ static struct trial run_lightly(const struct scenario *scenario, uint64_t seed, 
     for (*load = LIGHT_LOAD;; *load /= step) {
         struct trial light =
             run_briefly(scenario, (struct feed_plan){*load, least_settling_s, LIGHT_REQUESTS / *load}, seed);
-        light.holds = light.holds && busiest_share(&light.fullness) < 0.5;
+        light.holds = light.holds && busiest_share(&light.utilisation) < 0.5;
         if (light.holds || light.scenario == NULL || *load / step < least) {
             return light;
         }
@@ -120,10 +121,10 @@ struct feed_estimate feed_knee_estimate(const struct scenario *scenario, uint64_
     struct feed_estimate estimate = {0};
     double load;
     struct trial light = run_lightly(scenario, seed, &load);
-    if (light.holds && busiest_share(&light.fullness) > 0) {
+    if (light.holds && busiest_share(&light.utilisation) > 0) {
         struct text words = {0};
-        resource_words(find_busiest(&light.fullness), &words);
-        estimate = (struct feed_estimate){load / busiest_share(&light.fullness), phrase_of("%s", words.bytes)};
+        resource_words(find_busiest(&light.utilisation), &words);
+        estimate = (struct feed_estimate){load / busiest_share(&light.utilisation), phrase_of("%s", words.bytes)};
         text_free(&words);
     }
     trial_free(&light);
@@ -143,13 +144,13 @@ static void narrow(struct knee *knee, struct trial *trial, double load) {
     }
     knee_free(knee);
     knee->held = load;
-    knee->fullness = trial->fullness;
+    knee->utilisation = trial->utilisation;
     knee->brief = trial->scenario;
 }
 
 /* 0: the limit is found. */
 static double next_load(const struct knee *knee) {
-    const double share = busiest_share(&knee->fullness), full = knee->held / share;
+    const double share = busiest_share(&knee->utilisation), full = knee->held / share;
     const bool is_nearly_full = share >= nearly_full;
     if (knee->failed == 0) {
         return is_nearly_full ? overshoot * full : aimed_share * full;
@@ -193,7 +194,7 @@ struct knee feed_knee_find(const struct scenario *scenario, const struct capacit
     const double settling_s = fmin(fmax(trial.slowest_s, least_settling_s), most_settling_s);
     knee.settling_s = settling_s;
     narrow(&knee, &trial, load);
-    bool goes_on = knee.held > 0 && busiest_share(&knee.fullness) > 0 &&
+    bool goes_on = knee.held > 0 && busiest_share(&knee.utilisation) > 0 &&
                    pays(scenario, plan_for(scenario, next_load(&knee), settling_s));
     while (goes_on && knee.runs < MOST_SHORT_RUNS) {
         load = load_dial_round(&dial, next_load(&knee));

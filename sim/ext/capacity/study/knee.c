@@ -35,7 +35,7 @@ struct knee_search {
 
 struct short_run {
     struct scenario *scenario; /* NULL: it was stopped, or is not valid */
-    struct fullness fullness;
+    struct utilisation utilisation;
     double unserved, slowest_s;
 };
 
@@ -72,10 +72,10 @@ double knee_count_unfinished(const struct run *run) {
 }
 
 /* One full node may have few of all clients. */
-static double most_unserved_at_node(const struct scenario *scenario, const struct fullness *fullness) {
+static double most_unserved_at_node(const struct scenario *scenario, const struct utilisation *utilisation) {
     double most = 0;
     for (node_id node = 0; node < scenario->node_count; node++) {
-        const double *counts = fullness->rates[node].counts;
+        const double *counts = utilisation->rates[node].counts;
         if (counts[WORK_UNSERVED] > 0) {
             most = fmax(most, counts[WORK_UNSERVED] / (counts[WORK_READS] + counts[WORK_WRITES]));
         }
@@ -118,14 +118,15 @@ static struct short_run run_briefly(const struct knee_search *search, double loa
     if (it.scenario == NULL) {
         return it;
     }
-    struct run *run = run_prepare(it.scenario, &(struct run_options){.is_lean = true, .skips_claims = true});
+    struct run *run =
+        run_prepare(it.scenario, &(struct run_options){.keep = KEEP_ONLY_METRICS, .checks = CHECKS_NO_CLAIMS});
     run_stop_judging(run);
     run_until(run, it.scenario->warmup);
     const double before = knee_count_unfinished(run);
-    it.fullness = fullness_measure(run);
-    assert(it.fullness.rates != NULL);
+    it.utilisation = utilisation_measure(run);
+    assert(it.utilisation.rates != NULL);
     it.unserved = fmax((knee_count_unfinished(run) - before) / (load * measured_s),
-                       most_unserved_at_node(it.scenario, &it.fullness));
+                       most_unserved_at_node(it.scenario, &it.utilisation));
     it.slowest_s = slowest_latency(run);
     if (it.unserved > unnoticed && has_timeouts(run, it.slowest_s)) {
         it.unserved = 1;
@@ -137,9 +138,9 @@ static struct short_run run_briefly(const struct knee_search *search, double loa
 /* ---- The search ---- */
 
 /* Cores and windows are elastic: they are full long before their limit. The others grow in proportion to the load. */
-static double greatest_share(const struct fullness *fullness, bool with_elastic) {
+static double greatest_share(const struct utilisation *utilisation, bool with_elastic) {
     double share = 0;
-    for (const struct resource *it = fullness->resources; it < fullness->resources + fullness->count; it++) {
+    for (const struct resource *it = utilisation->resources; it < utilisation->resources + utilisation->count; it++) {
         const bool is_elastic = it->kind == RESOURCE_CORES || it->kind == RESOURCE_OF_MODEL;
         if (it->kind != RESOURCE_SYNCS && (with_elastic || !is_elastic)) {
             share = fmax(share, it->share);
@@ -150,7 +151,7 @@ static double greatest_share(const struct fullness *fullness, bool with_elastic)
 
 static bool keeps_up(const struct short_run *run) {
     const double saturated = 0.995; /* a full port may hold up too few of the requests to notice */
-    return !(run->unserved > unnoticed) && greatest_share(&run->fullness, false) < saturated;
+    return !(run->unserved > unnoticed) && greatest_share(&run->utilisation, false) < saturated;
 }
 
 static struct short_run run_at(const struct knee_search *search, double load) {
@@ -163,22 +164,22 @@ static void narrow(struct knee *knee, struct short_run *run, double load) {
     if (!keeps_up(run)) {
         knee->failed = load;
         knee->unserved = fmin(fmax(run->unserved, 0), 1);
-        fullness_free(&run->fullness);
+        utilisation_free(&run->utilisation);
         scenario_free(run->scenario);
         return;
     }
     knee_free(knee);
     knee->held = load;
-    knee->fullness = run->fullness;
+    knee->utilisation = run->utilisation;
     knee->brief = run->scenario;
 }
 
 /* 0: the limit is found. */
 static double next_short_load(const struct knee *knee) {
     const double least_step = 1.35; /* with `overshoot`, it stays below `near_limit` */
-    const double ceiling = knee->held / greatest_share(&knee->fullness, false);
+    const double ceiling = knee->held / greatest_share(&knee->utilisation, false);
     if (knee->failed == 0) {
-        const double full = knee->held / greatest_share(&knee->fullness, true);
+        const double full = knee->held / greatest_share(&knee->utilisation, true);
         return fmin(fmax(overshoot * full, least_step * knee->held), overshoot * ceiling);
     }
     const double limit = fmin(knee->failed * (1 - knee->unserved), ceiling), aim = margin * limit;
@@ -248,13 +249,13 @@ bool knee_holds(const struct scenario *scenario, const struct capacity_options *
                 double settling_s) {
     struct short_run run = run_at(&(struct knee_search){scenario, options, seed, settling_s}, load);
     const bool holds = run.scenario != NULL && keeps_up(&run);
-    fullness_free(&run.fullness);
+    utilisation_free(&run.utilisation);
     scenario_free(run.scenario);
     return holds;
 }
 
 void knee_free(struct knee *knee) {
-    fullness_free(&knee->fullness);
+    utilisation_free(&knee->utilisation);
     scenario_free(knee->brief);
     knee->brief = NULL;
 }

@@ -9,11 +9,11 @@
 #include "sim/ext/capacity/study/capacity.h"
 
 struct knee {
-    double held, failed;      /* 0: there is no such load; without `held`, nothing is known */
-    double unserved;          /* at `failed`: the greatest share of the requests that pile up; 1: it is not known */
-    struct fullness fullness; /* at `held` */
-    struct scenario *brief;   /* the short run at `held` */
-    double settling_s;        /* its warm-up under load */
+    double held, failed; /* 0: there is no such load; without `held`, nothing is known */
+    double unserved;     /* at `failed`: the greatest share of the requests that pile up; 1: it is not known */
+    struct utilisation utilisation; /* at `held` */
+    struct scenario *brief;         /* the short run at `held` */
+    double settling_s;              /* its warm-up under load */
     uint32_t runs;
 };
 

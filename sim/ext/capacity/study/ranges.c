@@ -177,7 +177,7 @@ bool range_is_above(const struct capacity_range *range, const struct capacity_ra
 
 /* A load can also fail because of a bound, long before anything is full. */
 struct phrase capacity_limit_words(const struct capacity *capacity) {
-    const struct resource *first = capacity->fullness.resources;
+    const struct resource *first = capacity->utilisation.resources;
     if (capacity->outcome != CAPACITY_FOUND || first == NULL || first->share < 0.5 || first->kind == RESOURCE_SYNCS) {
         return (struct phrase){""};
     }
@@ -190,10 +190,10 @@ struct phrase capacity_limit_words(const struct capacity *capacity) {
 
 bool range_work(const struct capacity_range *range, struct node_work *work) {
     const struct capacity *written = range->written;
-    if (written->counts_clients || written->fullness.count == 0) {
+    if (written->counts_clients || written->utilisation.count == 0) {
         return false;
     }
-    *work = written->fullness.rates[written->fullness.resources[0].node];
+    *work = written->utilisation.rates[written->utilisation.resources[0].node];
     for (int kind = 0; kind < WORK_KINDS; kind++) {
         work->counts[kind] /= written->held;
     }

@@ -127,8 +127,8 @@ static struct explorer *explorer_new(const struct scenario *plain, const struct 
                                      struct explored *explored) {
     assert(plain->node_count <= EXPLORE_NODES);
     struct explorer *explorer = memory_new(1, sizeof *explorer);
-    explorer->run =
-        run_prepare(plain, &(struct run_options){.skips_claims = true, .stop_at_violation = true, .judges_laws = true});
+    explorer->run = run_prepare(
+        plain, &(struct run_options){.checks = CHECKS_NO_CLAIMS | CHECKS_ALL_LAWS, .stop_at_violation = true});
     explorer->options = options;
     explorer->explored = explored;
     explorer->node_count = plain->node_count;

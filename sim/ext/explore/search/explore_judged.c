@@ -93,7 +93,7 @@ static bool claims_any(const struct system_config *config, uint32_t invariants) 
  * whether they do. */
 bool explore_can_judge(const struct scenario *scenario) {
     enum { PART = 1000, MOST = 200000 };
-    struct run *run = run_prepare(scenario, &(struct run_options){.skips_claims = true});
+    struct run *run = run_prepare(scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS});
     uint32_t invariants = run_judged_invariants(run);
     bool can = explore_has_own_invariants(scenario) ||
                explore_judges_history(scenario, &(struct explore_bounds){.operations = 2});

@@ -348,8 +348,9 @@ static bool is_true(const struct text *text, const struct model_list *models, co
     struct scenario *scenario = scenario_parse(text->bytes, text->length, "explored.json", &reading, &errors);
     bool is_broken = false;
     if (scenario != NULL) {
-        struct run *run = evaluate(scenario, &(struct run_options){.skips_claims = true, .stop_at_violation = true},
-                                   &evaluation_of_rows);
+        struct run *run =
+            evaluate(scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS, .stop_at_violation = true},
+                     &evaluation_of_rows);
         for (uint32_t i = 0; i < run->result->check_count; i++) {
             is_broken = is_broken || (run->result->checks[i].result.verdict == VERDICT_VIOLATED &&
                                       strcmp(run->result->checks[i].name, check) == 0);

@@ -159,7 +159,8 @@ static void count_calls(struct comparing *comparing, const struct run *run, doub
 /* The run goes on a little longer, so that slow requests can end. */
 static void run_once(struct comparing *comparing, const struct scenario *scenario) {
     const struct draft *draft = comparing->draft;
-    struct run *run = evaluation_begin(scenario, &(struct run_options){.skips_claims = true}, &evaluation_of_rows);
+    struct run *run =
+        evaluation_begin(scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS}, &evaluation_of_rows);
     run_until(run, draft->warmup);
     count_calls(comparing, run, -1);
     run_until(run, draft->warmup + draft->measured);

@@ -182,7 +182,8 @@ static void postpone(cJSON *object, const char *key, sim_time by) {
     }
 }
 
-/* The load begins at `start`. A real run has no twin, so normal service needs some time before the first fault. */
+/* The load begins at `start`. A real run has no control run, so normal service needs some time before the first fault.
+ */
 static void wait_for_servers(const struct scenario *given, sim_time start, struct paired_scenario *pair) {
     const sim_time least_calm = 3 * SIM_SECOND;
     sim_time first = given->duration;
@@ -255,7 +256,7 @@ static void share_faults(const struct scenario *given, struct paired_scenario *p
 static node_id find_leader(const struct scenario *model, uint64_t seed, sim_time at) {
     struct scenario seeded = *model;
     seeded.seed = seed;
-    struct run *run = run_prepare(&seeded, &(struct run_options){.skips_claims = true});
+    struct run *run = run_prepare(&seeded, &(struct run_options){.checks = CHECKS_NO_CLAIMS});
     run_until(run, at);
     const node_id leader = cluster_leader(run->cluster, 0);
     run_free(run);

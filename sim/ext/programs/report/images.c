@@ -1,6 +1,6 @@
 /* What programs add to the results of a run: the images that they ran. */
 #include "sim/ext/programs/process/commands/commands.h"
-#include "sim/run/additions.h"
+#include "sim/report/additions.h"
 
 static void put_images(const struct run *run, const struct run_check *check, struct json_writer *json) {
     (void)run;
@@ -21,4 +21,4 @@ static void put_images(const struct run *run, const struct run_check *check, str
     json_end(json);
 }
 
-const struct result_addition results_of_programs = {.put = put_images, .add_inputs = commands_add_images};
+const struct wording_addition wording_of_programs = {.put = put_images, .add_inputs = commands_add_images};

@@ -111,7 +111,8 @@ static int work(void *context, uint64_t task, struct text *out) {
     struct calm_run calm = {0};
     (void)task;
     trial_watch();
-    struct run *run = run_prepare(order->scenario, &(struct run_options){.skips_claims = true, .linear_steps = 1});
+    struct run *run =
+        run_prepare(order->scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS, .linear_steps = 1});
     measure_start(run, order, &calm);
     if (calm.ready_at + step < order->until) {
         measure_load(run, order, &calm);

@@ -95,7 +95,7 @@ static void explore(struct splitting *splitting, uint32_t level, uint32_t floor)
 
 struct rare_result rare_run(const struct scenario *scenario, const struct rare_plan *plan) {
     struct splitting splitting = {.plan = plan,
-                                  .run = run_prepare(scenario, &(struct run_options){.skips_claims = true})};
+                                  .run = run_prepare(scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS})};
     struct run *run = splitting.run;
     struct danger *danger = arena_alloc(world_state(run->world), sizeof *danger);
     danger->world = run->world;

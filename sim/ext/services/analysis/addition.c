@@ -1,10 +1,20 @@
-/* What services add to the account: the backlogs of their tables and topics, and what they lose. */
-#include "sim/analysis/additions.h"
+/* What services record in a run: their journal, the backlogs of their tables and topics, and what they lose. */
+#include "sim/analysis/time_series.h"
+#include "sim/base/memory.h"
 #include "sim/ext/services/analysis/later_work.h"
 #include "sim/measure/metric_name.h"
+#include "sim/run/additions.h"
 
 #include <math.h>
 #include <stdlib.h>
+
+static void begin_journal(struct run *run) {
+    if (run->scenario->design != NULL) {
+        struct journal *journal = journal_new(run->cluster, run->scenario->design);
+        journal->keeps_steps = run_keeps(run, KEEP_STEPS);
+        journal_judge_like(journal, run->load, run_is_streaming(run));
+    }
+}
 
 /* Lists that no step takes from are data, and not work. */
 static bool is_taken_from(const struct service_design *design, uint32_t table) {
@@ -86,7 +96,44 @@ static double count_lost_changes(const struct run *run, uint32_t index) {
     return is_known ? lost : 0;
 }
 
-const struct account_addition account_of_services = {.table_level = table_level,
-                                                     .each_message = each_published,
-                                                     .is_cache = is_cache,
-                                                     .count_lost_changes = count_lost_changes};
+static bool has_tasks(const struct run *run, uint32_t system) {
+    const struct journal *journal = journal_of(run->cluster);
+    for (uint32_t i = 0; journal != NULL && i < journal->task_count; i++) {
+        const struct task_record *task = &journal->tasks[i];
+        const bool is_health_check = task->origin == TASK_CALLED && task->id == 0;
+        if (!is_health_check && journal->design->handlers[task->handler].system == system) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void add_backlogs(const struct run *run, struct time_series *course) {
+    const struct journal *journal = journal_of(run->cluster);
+    if (journal == NULL) {
+        return;
+    }
+    int64_t *backlogs = memory_new(journal->design->table_count, sizeof *backlogs), total = 0;
+    const struct journal_sample *sample = journal->samples;
+    for (uint32_t i = 0, next = 0; i < COURSE_SLICES; i++) {
+        int64_t most = total;
+        for (; next < journal->sample_count && sample[next].at < time_series_time(course, i + 1); next++) {
+            if (sample[next].kind == SAMPLE_BACKLOG) {
+                total += sample[next].value - backlogs[sample[next].subject];
+                backlogs[sample[next].subject] = sample[next].value;
+                most = total > most ? total : most;
+            }
+        }
+        course->slices[i].backlog = (double)most;
+        course->has_backlog = course->has_backlog || most > 0;
+    }
+    free(backlogs);
+}
+
+const struct evidence_addition evidence_of_services = {.prepare = begin_journal,
+                                                       .has_worked = has_tasks,
+                                                       .add_to_time_series = add_backlogs,
+                                                       .table_level = table_level,
+                                                       .each_message = each_published,
+                                                       .is_cache = is_cache,
+                                                       .count_lost_changes = count_lost_changes};

@@ -97,7 +97,7 @@ static void print_locks(const struct run *run, const struct report_style *style,
 static void report_design(const struct run *run, const struct report_style *style, FILE *to) {
     print_section(sheet_of_times(run, style->is_whole), style, to);
     if (run->scenario->design != NULL) {
-        print_section(sheet_of_fullness(run, style->fullness, style->is_whole), style, to);
+        print_section(sheet_of_utilisation(run, style->utilisation, style->is_whole), style, to);
     }
     print_locks(run, style, to);
     print_section(sheet_of_tables(run), style, to);

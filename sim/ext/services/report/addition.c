@@ -1,7 +1,8 @@
-/* What services record in a run, and add to its results. */
+/* What services add to the words of a run. */
 #include "sim/ext/services/report/cause.h"
 #include "sim/ext/services/report/consumer_course.h"
 #include "sim/ext/services/report/consumer_troubles.h"
+#include "sim/ext/services/report/event_words.h"
 #include "sim/ext/services/report/failure_words.h"
 #include "sim/ext/services/report/handler_times.h"
 #include "sim/ext/services/report/hot_key.h"
@@ -9,15 +10,8 @@
 #include "sim/ext/services/report/subject_words.h"
 #include "sim/ext/services/report/summary_design.h"
 
+#include <assert.h>
 #include <string.h>
-
-static void begin_journal(struct run *run) {
-    if (run->scenario->design != NULL) {
-        struct journal *journal = journal_new(run->cluster, run->scenario->design);
-        journal->keeps_steps = run->options.keep_probes;
-        journal_judge_like(journal, run->load, run->options.is_lean);
-    }
-}
 
 static struct phrase period_cause_in_steps(const struct run *run) {
     struct design_times times = design_times_of(run);
@@ -85,11 +79,32 @@ static void add_causes(const struct run *run, bool is_whole, struct text *lines)
     consumer_troubles_add(run, lines);
 }
 
-const struct result_addition results_of_services = {.prepare = begin_journal,
-                                                    .cause = find_cause,
-                                                    .add_causes = add_causes,
-                                                    .put = put_members,
-                                                    .word_check = subject_words,
-                                                    .put_ids = summary_add_ids,
-                                                    .add_to_course = consumer_course_add_backlog,
-                                                    .add_to_sentence = consumer_course_add_repeats};
+static void see_step(void *context, const struct step_record *record) {
+    struct step_watch *watch = context;
+    const struct service_design *design = watch->run->scenario->design;
+    const struct design_step *step = &design->steps[record->step];
+    char id[ID_WORDS_BYTES];
+    if (watch->words.text[0] == '\0' || record->ended == SIM_NEVER) {
+        watch->words =
+            phrase_of("%s %s \"%s: %s\"", id_words(id, record->id), record->ended == SIM_NEVER ? "begins" : "ends",
+                      design->handlers[step->handler].name, step->text);
+    }
+}
+
+static void watch_steps(const struct run *run, struct step_watch *watch) {
+    struct journal *journal = journal_of(run->cluster);
+    assert(watch == NULL || watch->run == run);
+    if (journal != NULL) {
+        journal->observer = watch != NULL ? see_step : NULL;
+        journal->observer_context = watch;
+    }
+}
+
+const struct wording_addition wording_of_services = {.cause = find_cause,
+                                                     .add_causes = add_causes,
+                                                     .put = put_members,
+                                                     .word_check = subject_words,
+                                                     .put_ids = summary_add_ids,
+                                                     .describe_event = event_words,
+                                                     .watch_steps = watch_steps,
+                                                     .add_to_sentence = consumer_course_add_repeats};

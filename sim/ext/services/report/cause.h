@@ -4,7 +4,7 @@
 #define SIM_EXT_SERVICES_REPORT_CAUSE_H
 
 #include "sim/judge/result.h"
-#include "sim/run/additions.h"
+#include "sim/report/additions.h"
 
 struct cause cause_of_check(const struct run *run, const struct run_check *check);
 

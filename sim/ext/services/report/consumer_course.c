@@ -5,28 +5,6 @@
 
 #include <stdlib.h>
 
-void consumer_course_add_backlog(const struct run *run, struct course *course) {
-    const struct journal *journal = journal_of(run->cluster);
-    if (journal == NULL) {
-        return;
-    }
-    int64_t *backlogs = memory_new(journal->design->table_count, sizeof *backlogs), total = 0;
-    const struct journal_sample *sample = journal->samples;
-    for (uint32_t i = 0, next = 0; i < COURSE_SLICES; i++) {
-        int64_t most = total;
-        for (; next < journal->sample_count && sample[next].at < course_time(course, i + 1); next++) {
-            if (sample[next].kind == SAMPLE_BACKLOG) {
-                total += sample[next].value - backlogs[sample[next].subject];
-                backlogs[sample[next].subject] = sample[next].value;
-                most = total > most ? total : most;
-            }
-        }
-        course->slices[i].backlog = (double)most;
-        course->has_backlog = course->has_backlog || most > 0;
-    }
-    free(backlogs);
-}
-
 /* No client waits for consumers, so the table does not show their repeats. With a check of them, they are either
  * harmless or a broken goal. */
 void consumer_course_add_repeats(const struct run *run, struct sentence *it) {

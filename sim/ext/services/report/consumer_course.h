@@ -5,7 +5,6 @@
 #include "sim/analysis/time_series.h"
 #include "sim/report/sentence.h"
 
-void consumer_course_add_backlog(const struct run *run, struct course *course);
 void consumer_course_add_repeats(const struct run *run, struct sentence *it);
 
 #endif

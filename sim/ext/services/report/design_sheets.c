@@ -172,15 +172,15 @@ struct sheet sheet_of_times(const struct run *run, bool is_whole) {
 
 /* ---- What is full ---- */
 
-struct sheet sheet_of_fullness(const struct run *run, const struct fullness *fullness, bool is_whole) {
+struct sheet sheet_of_utilisation(const struct run *run, const struct utilisation *utilisation, bool is_whole) {
     struct sheet sheet = {.title = "Nothing is full; the busiest (mean while clients are active)",
                           .align = "lrl",
                           .columns = {"", "in use", ""}};
-    if (course_failures(run) > 0) { /* a mean hides what is full for a while */
+    if (time_series_failures(run) > 0) { /* a mean hides what is full for a while */
         sheet.title = "The busiest (mean while clients are active)";
     }
-    for (uint32_t i = 0; fullness != NULL && i < fullness->count; i++) {
-        const struct resource *resource = &fullness->resources[i];
+    for (uint32_t i = 0; utilisation != NULL && i < utilisation->count; i++) {
+        const struct resource *resource = &utilisation->resources[i];
         bool is_full = resource->share >= full_share && resource->kind != RESOURCE_SYNCS;
         if (is_whole || is_full || (i < FEW_RESOURCES && resource->share >= small_share)) {
             char **cells = add_row(&sheet)->cells;

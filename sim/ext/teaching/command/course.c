@@ -169,7 +169,7 @@ static enum exit_status answer_seen(const struct course_question *question) {
     if (scenario == NULL) {
         return EXIT_INPUT;
     }
-    struct run_options options = {.keep_probes = true, .progress = stopped_watch_run};
+    struct run_options options = {.keep = KEEP_STEPS, .progress = stopped_watch_run};
     struct run *run = evaluation_begin(scenario, &options, &evaluation_of_rows);
     operators_watch(&operators, run);
     evaluation_finish(run);

@@ -16,7 +16,7 @@ bool decision_find(const struct scenario *scenario, const struct model_list *mod
     if (tried == NULL) {
         return false;
     }
-    struct run *run = evaluate(tried, &(struct run_options){.keep_probes = true}, &evaluation_of_rows);
+    struct run *run = evaluate(tried, &(struct run_options){.keep = KEEP_STEPS}, &evaluation_of_rows);
     uint32_t missed = 0;
     while (missed < run->result->expectation_count && !design_misses(&run->result->expectations[missed])) {
         missed++;

@@ -113,7 +113,7 @@ static cJSON *sets_of(const struct hunt *hunt, const struct variant *variant) {
 /* ---- What breaks ---- */
 
 static double failed_share(const struct run *run) {
-    const struct course course = table_course(run);
+    const struct time_series course = table_time_series(run);
     return course.failed > 0 ? (double)course.failed / (double)(course.ok + course.failed) : 0;
 }
 

@@ -150,7 +150,7 @@ static struct trial try_walk(const struct walk_setting *setting, uint64_t seed, 
         send_text(&scribe, &head);
     }
     struct run_options options = trial_options(setting->scenario, TRIAL_CHECKER_STEPS);
-    options.judges_laws = true;
+    options.checks |= CHECKS_ALL_LAWS;
     struct scenario scenario = *setting->scenario;
     struct script script = *scenario.script;
     scenario.script = &script;

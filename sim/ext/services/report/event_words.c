@@ -1,4 +1,4 @@
-#include "sim/ext/services/search/event_words.h"
+#include "sim/ext/services/report/event_words.h"
 
 #include "sim/ext/services/design/journal.h"
 #include "sim/machine/event_request.h"

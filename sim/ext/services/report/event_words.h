@@ -1,6 +1,6 @@
 /* The requests, replies and waits of a design in words, as its author would tell them. */
-#ifndef SIM_EXT_SERVICES_SEARCH_EVENT_WORDS_H
-#define SIM_EXT_SERVICES_SEARCH_EVENT_WORDS_H
+#ifndef SIM_EXT_SERVICES_REPORT_EVENT_WORDS_H
+#define SIM_EXT_SERVICES_REPORT_EVENT_WORDS_H
 
 #include "sim/machine/cluster.h"
 
