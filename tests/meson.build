@@ -222,7 +222,8 @@ units = {
   'runs/test_model_story': ['quick', [toy]],
   'runs/test_probes': ['quick', [toy]],
   'runs/test_snapshot': ['quick', [toy]],
-  'runs/test_judge': ['quick sanitizers', [toy]],
+  'judge/test_judge': ['quick sanitizers', [toy]],
+  'judge/test_reasons': ['quick sanitizers', [toy]],
   'runs/test_lean': ['slow', [toy]],
   'runs/test_states': ['quick sanitizers', [toy]],
   'runs/test_feed': ['quick sanitizers', [toy]],
@@ -255,7 +256,7 @@ units = {
   'search/why/test_turning_point': ['quick sanitizers', [brittle]],
   'search/hunt/test_hunt': ['quick sanitizers', [brittle]],
   'runs/test_claimed': ['quick sanitizers', [simulator]],
-  'account/test_table': ['quick sanitizers', [simulator]],
+  'analysis/test_table': ['quick sanitizers', [simulator]],
   'search/trial/test_decisions': ['quick sanitizers', [simulator]],
   'search/trial/test_fingerprint': ['quick sanitizers', [simulator]],
   'search/trial/test_trial': ['quick sanitizers', [brittle]],
@@ -384,9 +385,9 @@ endforeach
 
 # Labels and headlines, against the operations of generated scenarios.
 audit_shown = executable('runs_audit_shown', 'runs/audit/shown.c', dependencies: [viz, models], link_args: quick_link)
-test('account-laws', find_program('account/laws'), args: spacelike, protocol: 'tap', suite: 'slow')
+test('analysis-laws', find_program('analysis/laws'), args: spacelike, protocol: 'tap', suite: 'slow')
 foreach part : [0, 1]
-  test('account-laws-part@0@'.format(part), find_program('account/laws'), args: [spacelike, part == 0 ? '1-60' : '61-120'], protocol: 'tap', suite: 'full')
+  test('analysis-laws-part@0@'.format(part), find_program('analysis/laws'), args: [spacelike, part == 0 ? '1-60' : '61-120'], protocol: 'tap', suite: 'full')
 endforeach
 test('models-questions', find_program('models/questions'), args: spacelike, protocol: 'tap', suite: 'strict')
 test('models-machine', find_program('models/machine'), args: spacelike, protocol: 'tap', suite: 'quick')
@@ -397,21 +398,21 @@ test('models-load_laws-all', find_program('models/load_laws'), args: [spacelike,
 test('models-byte_laws', find_program('models/byte_laws'), args: [spacelike, '1-88'], protocol: 'tap', suite: 'slow')
 test('models-byte_laws-mistakes', find_program('models/byte_laws'), args: [spacelike, 'mistakes'], protocol: 'tap', suite: 'slow')
 test('models-byte_laws-all', find_program('models/byte_laws'), args: [spacelike, 'turn-1000'], protocol: 'tap', suite: 'full')
-test('account-laws-all', find_program('account/laws'), args: [spacelike, 'turn-2000'], protocol: 'tap', suite: 'full')
-test('account-survival', find_program('account/survival'), args: [spacelike, '1-12'], protocol: 'tap', suite: 'slow')
-test('account-survival-brokers', find_program('account/survival'), args: [spacelike, '1001-1003'], protocol: 'tap', suite: 'slow')
-test('account-survival-brokers-all', find_program('account/survival'), args: [spacelike, '1004-1060'], protocol: 'tap', suite: 'full')
-test('account-figures', find_program('account/figures'), args: [spacelike, '1-10'], protocol: 'tap', suite: 'slow')
-test('account-figures-all', find_program('account/figures'), args: [spacelike, 'turn-3000'], protocol: 'tap', suite: 'full')
-test('account-verdicts', find_program('account/verdicts'), args: spacelike, protocol: 'tap', suite: 'slow')
+test('analysis-laws-all', find_program('analysis/laws'), args: [spacelike, 'turn-2000'], protocol: 'tap', suite: 'full')
+test('analysis-survival', find_program('analysis/survival'), args: [spacelike, '1-12'], protocol: 'tap', suite: 'slow')
+test('analysis-survival-brokers', find_program('analysis/survival'), args: [spacelike, '1001-1003'], protocol: 'tap', suite: 'slow')
+test('analysis-survival-brokers-all', find_program('analysis/survival'), args: [spacelike, '1004-1060'], protocol: 'tap', suite: 'full')
+test('analysis-figures', find_program('analysis/figures'), args: [spacelike, '1-10'], protocol: 'tap', suite: 'slow')
+test('analysis-figures-all', find_program('analysis/figures'), args: [spacelike, 'turn-3000'], protocol: 'tap', suite: 'full')
+test('analysis-verdicts', find_program('analysis/verdicts'), args: spacelike, protocol: 'tap', suite: 'slow')
 test('runs-evidence', find_program('runs/evidence'), args: spacelike, protocol: 'tap', suite: 'slow')
-test('account-survival-all', find_program('account/survival'), args: [spacelike, 'turn-500'], protocol: 'tap', suite: 'full')
-test('account-answer_first', find_program('account/answer_first'), args: spacelike, protocol: 'tap', suite: 'slow')
-test('account-cases', find_program('account/cases'), args: spacelike, protocol: 'tap', suite: 'quick')
-test('account-reasons', find_program('account/reasons'), args: [spacelike, '1-4'], protocol: 'tap', suite: 'slow')
-test('account-reasons-all', find_program('account/reasons'), args: [spacelike, '1-12'], protocol: 'tap', suite: 'full')
-test('account-summary_cases', find_program('account/summary_cases'), args: spacelike, protocol: 'tap', suite: 'slow')
-test('account-simulated', find_program('account/simulated'), args: spacelike, protocol: 'tap', suite: 'quick')
+test('analysis-survival-all', find_program('analysis/survival'), args: [spacelike, 'turn-500'], protocol: 'tap', suite: 'full')
+test('analysis-answer_first', find_program('analysis/answer_first'), args: spacelike, protocol: 'tap', suite: 'slow')
+test('analysis-cases', find_program('analysis/cases'), args: spacelike, protocol: 'tap', suite: 'quick')
+test('analysis-reasons', find_program('analysis/reasons'), args: [spacelike, '1-4'], protocol: 'tap', suite: 'slow')
+test('analysis-reasons-all', find_program('analysis/reasons'), args: [spacelike, '1-12'], protocol: 'tap', suite: 'full')
+test('analysis-summary_cases', find_program('analysis/summary_cases'), args: spacelike, protocol: 'tap', suite: 'slow')
+test('analysis-simulated', find_program('analysis/simulated'), args: spacelike, protocol: 'tap', suite: 'quick')
 test('scenario-defaults-cases', find_program('scenario/defaults/cases'), args: spacelike, protocol: 'tap', suite: 'quick')
 # Between them, these have each of the five models and a product, in zones and in regions.
 foreach seeds : ['1-3', '5-6', '9-9']
@@ -456,7 +457,7 @@ test('runs-test_queue_reference', test_queue_reference, args: [files('data/runs/
   suite: 'full')
 
 # Scripts that need nothing built.
-foreach name : ['source/tidy', 'source/prose', 'docs/links', 'docs/fields', 'source/fault_names', 'source/one_definition', 'source/draw_order', 'source/include_direction', 'building/joining', 'building/launcher', 'runner/counting', 'mutate/selftest']
+foreach name : ['source/tidy', 'source/prose', 'docs/links', 'docs/fields', 'source/fault_names', 'source/one_definition', 'source/stages', 'source/draw_order', 'source/include_direction', 'building/joining', 'building/launcher', 'runner/counting', 'mutate/selftest']
   test(name.replace('/', '-'), find_program(name), protocol: 'tap', suite: ['quick', 'source'])
 endforeach
 

@@ -7,8 +7,8 @@
 #include "sim/diagnose/suspected_cause.h"
 #include "sim/judge/result.h"
 
-/* The occasion of this fault, with what reruns say about it; SUSPECTED_NONE if the goal is missed in `period` without
- * it too. The run is not streaming. */
+/* This fault as a suspected cause, with what reruns say about it; SUSPECTED_NONE if the goal is missed in `period`
+ * without it too. The run is not streaming. */
 struct suspected_cause blame_goal(const struct run *run, const struct fault_occurrence *fault,
                                   const struct expectation *goal, struct interval period);
 

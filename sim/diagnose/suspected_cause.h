@@ -1,4 +1,4 @@
-/* The occasion of trouble: the fault, phase or load that a sentence blames for it. */
+/* The fault, phase or load with which some trouble begins. blame.h tests it with a rerun. */
 #ifndef SIM_DIAGNOSE_SUSPECTED_CAUSE_H
 #define SIM_DIAGNOSE_SUSPECTED_CAUSE_H
 

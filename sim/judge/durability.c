@@ -51,7 +51,7 @@ static void read_recovery(const struct run *longer, const struct rerun *, void *
     *(struct loss_recovery *)recovery = loss_recovery(longer->measures);
 }
 
-/* Asks for ever longer runs, until it is clear whether the clients are served again. False: it stays unclear. */
+/* Asks for longer and longer runs, until it is clear whether the clients are served again. False: it stays unclear. */
 static bool watch_recovery(const struct run *run, struct loss_recovery *recovery) {
     *recovery = loss_recovery(run->measures);
     const sim_time longest = longest_watch(run->scenario), first = recovery->watched;

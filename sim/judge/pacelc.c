@@ -49,8 +49,7 @@ static bool is_claimed(const struct run *run, uint32_t system) {
         return has_stayed_linearizable(run);
     }
     bool *reached = arena_alloc(world_state(run->world), run->scenario->system_count * sizeof *reached);
-    struct scenario calm = *run->scenario;
-    calm.fault_count = 0;
+    const struct scenario calm = scenario_without_faults(run->scenario);
     cluster_reach(run->cluster, system, reached);
     for (uint32_t i = 0; i < run->scenario->system_count; i++) {
         if (reached[i] && !claimed_by(&calm, i, "linearizable")) {
@@ -189,7 +188,7 @@ static void see_consistency(const struct run *run, struct pacelc *pacelc) {
         is_stale = is_stale || pacelc->windows[w].stale_reads > 0;
     }
     intervals_tidy(&set);
-    const struct window troubled = {"partition and healing", set.items, set.count};
+    const struct window troubled = {"troubled", set.items, set.count};
     struct level_question question = question_of(run, pacelc);
     question.window = &troubled;
     const enum verdict linear = is_stale ? VERDICT_VIOLATED : level_judge_linearizable(&question);
@@ -241,7 +240,6 @@ static struct pacelc *make(const struct run *run, uint32_t system) {
                                         ? measures_normal_window(run->measures, system)
                                         : measures_find_window_of(run->measures, system, pacelc_windows[w]);
         see_stale(run, pacelc, &pacelc->windows[w]);
-        snprintf(pacelc->windows[w].level.why, sizeof pacelc->windows[w].level.why, "it was not checked");
     }
     const struct normal_reads normal = measures_normal_reads(run->measures, system);
     pacelc->evidence = (struct pacelc_evidence){

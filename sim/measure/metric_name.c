@@ -3,7 +3,6 @@
 #include "sim/base/text.h"
 
 #include <assert.h>
-#include <math.h>
 #include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
@@ -58,7 +57,7 @@ static uint64_t find_word(const char *text, size_t length) {
 
 static double read_tail(const char *statistic) {
     if (statistic[0] != 'p' || statistic[1] < '0' || statistic[1] > '9') {
-        return text_is_same(statistic, "max") ? 0 : (double)NAN;
+        return text_is_same(statistic, "max") ? 0 : __builtin_nan("");
     }
     double tail = 1, unit = 1;
     for (const char *digit = statistic + 1; *digit >= '0' && *digit <= '9'; digit++) {
@@ -74,7 +73,7 @@ struct metric_name metric_name_of(const char *name) {
                                  .own = slash != nullptr ? slash + 1 : name,
                                  .owner_length = slash != nullptr ? (int)(slash - name) : 0,
                                  .stem_length = dot != nullptr ? (int)(dot - name) : 0,
-                                 .tail = dot != nullptr ? read_tail(dot + 1) : (double)NAN};
+                                 .tail = dot != nullptr ? read_tail(dot + 1) : __builtin_nan("")};
     for (const char *at = name, *before = name; *at != '\0';) {
         const size_t length = strcspn(at, "./");
         const uint64_t word = find_word(at, length);

@@ -86,8 +86,7 @@ struct phrase stale_reason_of(const struct scenario *scenario) {
     if (system_claims_fresh_reads(scenario)) {
         return phrase_of("the guarantee does not cover these clocks, disks or dependencies");
     }
-    struct scenario calm = *scenario;
-    calm.fault_count = 0;
+    const struct scenario calm = scenario_without_faults(scenario);
     if (system_claims_fresh_reads(&calm)) {
         return phrase_of("the guarantee does not cover the scenario's faults");
     }

@@ -74,17 +74,23 @@ static bool is_named_as_fatal_place(const struct scenario *scenario, const struc
            phrase_ends_with(names_node(scenario, node).text, region_place(&scenario->network, place));
 }
 
+/* The smallest losses that stop the service; "": none is known. */
+static struct phrase fatal_losses(const struct scenario *scenario, const struct survival_limit *limit) {
+    const struct phrase places = survival_fatal_words(scenario, limit);
+    if (limit->nodes > 0 || is_named_as_fatal_place(scenario, limit, limit->fatal_nodes[0])) {
+        return places;
+    }
+    return phrase_of("%s%s%s", names_target(scenario, limit->fatal_nodes[0]).text, places.text[0] != '\0' ? " or " : "",
+                     places.text);
+}
+
 static struct phrase limit_words(const struct scenario *scenario, const struct survival *survival, enum access access) {
     const struct survival_limit *limit = &survival->of[access];
     if (!limit->is_known) {
         return phrase_of("%s", limit->has_more_nodes ? "not known for a design of this size" : UNKNOWN);
     }
     const struct phrase survived = survived_words(survival, limit);
-    struct phrase fatal = survival_fatal_words(scenario, limit);
-    if (limit->nodes == 0 && !is_named_as_fatal_place(scenario, limit, limit->fatal_nodes[0])) {
-        fatal = phrase_of("%s%s%s", names_target(scenario, limit->fatal_nodes[0]).text,
-                          fatal.text[0] != '\0' ? " or " : "", fatal.text);
-    }
+    const struct phrase fatal = fatal_losses(scenario, limit);
     if (survived.text[0] == '\0') {
         return phrase_of("nothing (service stops if %s is lost)", fatal.text);
     }
@@ -100,8 +106,10 @@ static struct phrase loss_words(const struct scenario *scenario, const struct su
     }
     const char *risk = "";
     if (survival->can_lose_writes) {
-        risk = strstr(writes.text, ", but ") != NULL ? "; it can lose acknowledged writes"
-                                                     : ", but can lose acknowledged writes";
+        const struct survival_limit *limit = &of[ACCESS_WRITE];
+        const bool has_exception = limit->is_known && survived_words(survival, limit).text[0] != '\0' &&
+                                   fatal_losses(scenario, limit).text[0] != '\0';
+        risk = has_exception ? "; it can lose acknowledged writes" : ", but can lose acknowledged writes";
     }
     if (!of[ACCESS_READ].is_asked || strcmp(reads.text, writes.text) == 0) {
         return phrase_of("%s%s", writes.text, risk);

@@ -87,7 +87,7 @@ static void add_levels(struct json_writer *json, const char *key, uint32_t level
 
 static void add_level(const struct pacelc_window *of, struct json_writer *json) {
     json_put_string(json, "level", of->is_judged && of->level.is_decided ? level_name(of->level.level) : NULL);
-    json_put_string(json, "level_why", of->level.why);
+    json_put_string(json, "level_why", of->is_judged ? of->level.why : "it was not checked");
     add_levels(json, "levels_judged", of->level.judged);
     add_levels(json, "levels_held", of->level.held);
     if (of->level.open != 0) {

@@ -120,7 +120,8 @@ bool choice_is_idle(const struct choice *choice, uint32_t period) {
     return true;
 }
 
-struct phrase choice_period_name(const struct choice *choice, uint32_t period) {
+/* "": it is too long, or another period has it too. */
+static struct phrase short_period_name(const struct choice *choice, uint32_t period) {
     const struct period_words *words = &choice->periods[period];
     struct phrase name = period == NORMAL_PERIOD ? phrase_of("normally") : short_fault_words(words);
     for (uint32_t other = 1; other < choice->period_count; other++) {
@@ -128,6 +129,12 @@ struct phrase choice_period_name(const struct choice *choice, uint32_t period) {
             name.text[0] = '\0';
         }
     }
+    return name;
+}
+
+struct phrase choice_period_name(const struct choice *choice, uint32_t period) {
+    const struct period_words *words = &choice->periods[period];
+    const struct phrase name = short_period_name(choice, period);
     if (name.text[0] != '\0') {
         return name;
     }
@@ -159,7 +166,7 @@ struct phrase choice_period_detail(const struct choice *choice, uint32_t period)
     if (period != NORMAL_PERIOD && strcmp(words->span.text, words->during.text) != 0) {
         return words->span;
     }
-    const bool is_told = strstr(choice_period_name(choice, period).text, "worst time") != NULL;
+    const bool is_told = !words->is_phase && short_period_name(choice, period).text[0] == '\0';
     return phrase_of("%s", words->has_stretches && !is_told ? "at the worst time" : "");
 }
 
@@ -301,12 +308,15 @@ static const char *noise_mark(bool is_marked) {
     return is_marked ? "~" : "";
 }
 
+static bool is_never_served(const struct choice *choice, const struct row_cell *cell) {
+    return cell->failed >= 1 && (choice->is_closed ? isnan(cell->median_s) : !(cell->waited >= 1));
+}
+
 struct phrase choice_failures(const struct choice *choice, const struct row_cell *cell) {
     if (!(cell->failed > 0)) {
         return (struct phrase){""};
     }
-    const bool is_dead = choice->is_closed ? isnan(cell->median_s) : !(cell->waited >= 1);
-    if (cell->failed >= 1 && is_dead) {
+    if (is_never_served(choice, cell)) {
         return phrase_of("not served");
     }
     const char *verb = 2 * cell->waited > cell->failed ? "wait" : "fail";
@@ -339,7 +349,7 @@ static bool shows_times(const struct choice *choice, const struct row_cell *cell
 
 struct phrase choice_cell(const struct choice *choice, const struct row_cell *cell) {
     struct phrase failures = choice_failures(choice, cell);
-    if (phrase_ends_with(failures.text, "of time")) {
+    if (choice->is_closed && cell->failed > 0 && !is_never_served(choice, cell)) {
         failures = phrase_of("blocked %s", failures.text);
     }
     if (!shows_times(choice, cell)) {
