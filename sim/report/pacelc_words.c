@@ -1,6 +1,6 @@
 #include "sim/report/pacelc_words.h"
 
-#include "sim/report/system_words.h"
+#include "sim/report/design/system_words.h"
 
 #include <assert.h>
 #include <string.h>

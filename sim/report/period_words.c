@@ -1,6 +1,6 @@
 #include "sim/report/period_words.h"
 
-#include "sim/report/fault_words.h"
+#include "sim/report/design/fault_words.h"
 #include "sim/run/words/names.h"
 #include "sim/scenario/places/regions.h"
 

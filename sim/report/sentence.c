@@ -7,7 +7,7 @@
 #include "sim/report/causes/suspected_cause_words.h"
 #include "sim/report/causes/trouble.h"
 #include "sim/report/check_words.h"
-#include "sim/report/fault_words.h"
+#include "sim/report/design/fault_words.h"
 #include "sim/report/goals.h"
 #include "sim/report/metric_words.h"
 #include "sim/report/reasons.h"

@@ -1,7 +1,7 @@
 #include "viz/board/glance.h"
 
 #include "sim/base/memory.h"
-#include "sim/report/fault_words.h"
+#include "sim/report/design/fault_words.h"
 #include "viz/run/additions.h"
 
 #include <stdlib.h>

@@ -1,8 +1,8 @@
 #include "viz/board/note.h"
 
 #include "sim/report/additions.h"
-#include "sim/report/fault_words.h"
-#include "sim/report/link_words.h"
+#include "sim/report/design/fault_words.h"
+#include "sim/report/design/link_words.h"
 #include "sim/run/words/names.h"
 
 static const char *name_of(const struct glance *glance, uint32_t system) {

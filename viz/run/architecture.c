@@ -5,7 +5,7 @@
 #include "sim/format/format_value.h"
 #include "sim/load/feed_sample.h"
 #include "sim/measure/evidence.h"
-#include "sim/report/system_words.h"
+#include "sim/report/design/system_words.h"
 #include "viz/run/additions.h"
 
 #include <math.h>

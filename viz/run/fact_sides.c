@@ -1,7 +1,7 @@
 #include "viz/run/fact_sides.h"
 
 #include "sim/base/memory.h"
-#include "sim/report/system_words.h"
+#include "sim/report/design/system_words.h"
 
 #include <assert.h>
 #include <stdlib.h>

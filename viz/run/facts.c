@@ -10,7 +10,7 @@
 #include "sim/measure/evidence.h"
 #include "sim/measure/feeds/fan_out.h"
 #include "sim/measure/feeds/pages.h"
-#include "sim/report/fault_words.h"
+#include "sim/report/design/fault_words.h"
 #include "sim/report/story/service_story.h"
 #include "sim/run/words/names.h"
 #include "sim/scenario/places/regions.h"

@@ -5,7 +5,7 @@
 #include "sim/base/memory.h"
 #include "sim/load/aim.h"
 #include "sim/measure/feeds/pages.h"
-#include "sim/report/fault_words.h"
+#include "sim/report/design/fault_words.h"
 #include "sim/scenario/places/regions.h"
 #include "viz/session/own_messages.h"
 

@@ -2,7 +2,7 @@
 
 #include "sim/analysis/survival/survival.h"
 #include "sim/base/memory.h"
-#include "sim/report/survival_words.h"
+#include "sim/report/design/survival_words.h"
 #include "sim/run/crash.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/explain/controls.h"

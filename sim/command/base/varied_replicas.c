@@ -2,7 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/shell.h"
-#include "sim/report/assumed.h"
+#include "sim/report/design/assumed.h"
 #include "sim/scenario/designs.h"
 
 #include <stdio.h>

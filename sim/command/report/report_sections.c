@@ -2,7 +2,7 @@
 
 #include "sim/command/base/terminal/terminal.h"
 #include "sim/command/report/report.h"
-#include "sim/report/simulated.h"
+#include "sim/report/design/simulated.h"
 #include "sim/study/choice/sections.h"
 #include "sim/study/choice/words.h"
 

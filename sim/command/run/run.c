@@ -23,7 +23,7 @@
 #include "sim/host/stop.h"
 #include "sim/machine/inspect/step_watcher.h"
 #include "sim/machine/outside.h"
-#include "sim/report/load_words.h"
+#include "sim/report/design/load_words.h"
 #include "sim/report/reasons.h"
 #include "sim/report/summary/summary.h"
 #include "sim/report/summary/summary_pages.h"

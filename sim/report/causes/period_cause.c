@@ -3,7 +3,7 @@
 #include "sim/analysis/requests.h"
 #include "sim/diagnose/suspected_cause.h"
 #include "sim/measure/time/interval.h"
-#include "sim/report/fault_words.h"
+#include "sim/report/design/fault_words.h"
 #include "sim/report/story/model_story.h"
 #include "sim/run/words/names.h"
 

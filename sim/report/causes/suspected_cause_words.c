@@ -1,6 +1,6 @@
 #include "sim/report/causes/suspected_cause_words.h"
 
-#include "sim/report/fault_words.h"
+#include "sim/report/design/fault_words.h"
 #include "sim/run/words/names.h"
 
 /* Another fault that began at the same moment, so that "after" is just as true of it. NULL: none. */

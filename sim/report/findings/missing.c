@@ -5,7 +5,7 @@
 #include "sim/check/progress/majority.h"
 #include "sim/diagnose/limit_setting.h"
 #include "sim/machine/disk/long_boot.h"
-#include "sim/report/fault_words.h"
+#include "sim/report/design/fault_words.h"
 #include "sim/report/findings/missing_need.h"
 #include "sim/scenario/model_traits.h"
 

@@ -1,8 +1,8 @@
 #include "sim/report/findings/tell.h"
 
 #include "sim/judge/result.h"
+#include "sim/report/design/product_gaps.h"
 #include "sim/report/findings/limit_words.h"
-#include "sim/report/product_gaps.h"
 #include "sim/run/words/names.h"
 
 struct phrase subject_of_system(const struct run *run, const struct run_finding *finding) {

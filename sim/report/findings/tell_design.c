@@ -4,8 +4,8 @@
 #include "sim/analysis/design_facts.h"
 #include "sim/analysis/survival/survival.h"
 #include "sim/judge/findings/detectors.h"
+#include "sim/report/design/survival_words.h"
 #include "sim/report/period_words.h"
-#include "sim/report/survival_words.h"
 #include "sim/scenario/places/regions.h"
 
 #include <stdlib.h>

@@ -5,7 +5,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/machine/family.h"
-#include "sim/report/fault_words.h"
+#include "sim/report/design/fault_words.h"
 #include "sim/report/reasons.h"
 #include "sim/report/story/deed_story.h"
 #include "sim/report/story/model_story.h"

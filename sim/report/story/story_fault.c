@@ -1,6 +1,6 @@
 /* Describes what faults do, and what they affected. */
 #include "sim/base/units.h"
-#include "sim/report/link_words.h"
+#include "sim/report/design/link_words.h"
 #include "sim/report/story/story.h"
 #include "sim/run/words/phrase.h"
 

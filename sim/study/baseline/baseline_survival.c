@@ -3,7 +3,7 @@
 #include "sim/study/baseline/baseline_internal.h"
 
 #include "sim/analysis/survival/survival.h"
-#include "sim/report/survival_words.h"
+#include "sim/report/design/survival_words.h"
 
 #include <math.h>
 

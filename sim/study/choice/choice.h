@@ -6,9 +6,9 @@
 
 #include "sim/analysis/feed_facts.h"
 #include "sim/analysis/service/limits.h"
-#include "sim/report/assumed.h"
-#include "sim/report/design_words.h"
-#include "sim/report/longest_way.h"
+#include "sim/report/design/assumed.h"
+#include "sim/report/design/design_words.h"
+#include "sim/report/design/longest_way.h"
 #include "sim/report/period_words.h"
 #include "sim/report/run_report.h"
 #include "sim/scenario/designs.h"

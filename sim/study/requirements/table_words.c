@@ -2,9 +2,9 @@
 #include "sim/study/requirements/table.h"
 
 #include "sim/base/memory.h"
+#include "sim/report/design/simulated.h"
 #include "sim/report/goals.h"
 #include "sim/report/metric_words.h"
-#include "sim/report/simulated.h"
 #include "sim/scenario/places/cables.h"
 #include "sim/scenario/places/region_names.h"
 #include "sim/scenario/places/regions.h"

@@ -1,7 +1,7 @@
 #include "viz/ext/capacity/load_curves.h"
 
 #include "sim/analysis/load/load_dial.h"
-#include "sim/report/load_words.h"
+#include "sim/report/design/load_words.h"
 #include "viz/charts/chart.h"
 
 #include <assert.h>

@@ -3,7 +3,7 @@
 #include "sim/analysis/time_series.h"
 #include "sim/base/memory.h"
 #include "sim/ext/services/design/journal.h"
-#include "sim/report/fault_words.h"
+#include "sim/report/design/fault_words.h"
 #include "sim/run/words/names.h"
 
 #include <math.h>

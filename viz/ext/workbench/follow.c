@@ -3,7 +3,7 @@
 #include "sim/base/memory.h"
 #include "sim/ext/services/report/request_story.h"
 #include "sim/ext/services/report/request_words.h"
-#include "sim/report/fault_words.h"
+#include "sim/report/design/fault_words.h"
 #include "sim/trace/critical_paths.h"
 
 #include <stdlib.h>

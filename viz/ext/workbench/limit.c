@@ -6,7 +6,7 @@
 #include "sim/ext/capacity/study/capacity.h"
 #include "sim/ext/services/design/nesting.h"
 #include "sim/format/json.h"
-#include "sim/report/load_words.h"
+#include "sim/report/design/load_words.h"
 #include "sim/report/metric_words.h"
 #include "sim/scenario/derive.h"
 

@@ -1,6 +1,6 @@
 #include "viz/window/builder/builder_inputs.h"
 
-#include "sim/report/simulated.h"
+#include "sim/report/design/simulated.h"
 #include "sim/scenario/model_traits.h"
 #include "sim/scenario/places/regions.h"
 #include "sim/study/choice/feed_edit.h"

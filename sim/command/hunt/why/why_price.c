@@ -8,7 +8,7 @@
 #include "sim/diagnose/curable.h"
 #include "sim/diagnose/limiting_setting.h"
 #include "sim/host/stop.h"
-#include "sim/report/survival_words.h"
+#include "sim/report/design/survival_words.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/model_traits.h"
 

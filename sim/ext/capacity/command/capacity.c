@@ -19,8 +19,8 @@
 #include "sim/ext/capacity/command/capacity_picture.h"
 #include "sim/ext/services/design/nesting.h"
 #include "sim/host/stop.h"
-#include "sim/report/load_words.h"
-#include "sim/report/simulated.h"
+#include "sim/report/design/load_words.h"
+#include "sim/report/design/simulated.h"
 #include "sim/study/sweep/grid.h"
 
 #include <inttypes.h>

@@ -4,8 +4,8 @@
 #include "sim/command/base/terminal/progress.h"
 #include "sim/command/base/terminal/table.h"
 #include "sim/host/stop.h"
-#include "sim/report/load_words.h"
-#include "sim/report/simulated.h"
+#include "sim/report/design/load_words.h"
+#include "sim/report/design/simulated.h"
 #include "sim/scenario/derive.h"
 
 #include <math.h>

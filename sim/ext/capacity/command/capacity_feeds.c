@@ -5,7 +5,7 @@
 #include "sim/ext/capacity/study/feed_knee.h"
 #include "sim/ext/capacity/study/feed_posts.h"
 #include "sim/host/stop.h"
-#include "sim/report/load_words.h"
+#include "sim/report/design/load_words.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/designs.h"
 

@@ -5,7 +5,7 @@
 #include "sim/command/base/picture_options.h"
 #include "sim/command/base/terminal/progress.h"
 #include "sim/host/workers.h"
-#include "sim/report/simulated.h"
+#include "sim/report/design/simulated.h"
 #include "sim/scenario/designs.h"
 #include "viz/ext/capacity/load_rows.h"
 

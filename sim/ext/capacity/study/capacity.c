@@ -14,9 +14,9 @@
 #include "sim/host/workers.h"
 #include "sim/judge/rules/rules.h"
 #include "sim/judge/vacuous.h"
+#include "sim/report/design/load_words.h"
 #include "sim/report/expectation.h"
 #include "sim/report/findings/tell.h"
-#include "sim/report/load_words.h"
 #include "sim/report/reasons.h"
 #include "sim/scenario/derive.h"
 

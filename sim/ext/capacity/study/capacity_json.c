@@ -1,6 +1,6 @@
 /* A capacity as JSON. */
 #include "sim/ext/capacity/study/capacity.h"
-#include "sim/report/load_words.h"
+#include "sim/report/design/load_words.h"
 
 static void put_resource(const struct capacity *capacity, uint32_t index, const char *key, struct json_writer *json) {
     const struct resource *resource = &capacity->utilisation.resources[index];

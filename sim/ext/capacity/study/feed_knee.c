@@ -4,7 +4,7 @@
 #include "sim/ext/capacity/study/feed_posts.h"
 #include "sim/host/stop.h"
 #include "sim/measure/systems/pending_items.h"
-#include "sim/report/load_words.h"
+#include "sim/report/design/load_words.h"
 #include "sim/scenario/model_traits.h"
 
 #include <math.h>

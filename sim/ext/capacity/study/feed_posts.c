@@ -6,7 +6,7 @@
 #include "sim/base/memory.h"
 #include "sim/format/json.h"
 #include "sim/load/keys.h"
-#include "sim/report/design_words.h"
+#include "sim/report/design/design_words.h"
 #include "sim/scenario/derive.h"
 
 #include <assert.h>

@@ -4,7 +4,7 @@
 #include "sim/base/memory.h"
 #include "sim/format/json.h"
 #include "sim/host/stop.h"
-#include "sim/report/load_words.h"
+#include "sim/report/design/load_words.h"
 #include "sim/run/words/phrase.h"
 #include "sim/scenario/derive.h"
 

@@ -5,7 +5,7 @@
 #include "sim/format/json.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
-#include "sim/report/load_words.h"
+#include "sim/report/design/load_words.h"
 #include "sim/scenario/derive.h"
 
 #include <assert.h>

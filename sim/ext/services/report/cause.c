@@ -4,7 +4,7 @@
 #include "sim/ext/services/measure/effects.h"
 #include "sim/ext/services/report/request_story.h"
 #include "sim/ext/services/report/request_words.h"
-#include "sim/report/fault_words.h"
+#include "sim/report/design/fault_words.h"
 
 #include <string.h>
 

@@ -5,7 +5,7 @@
 #include "sim/base/units.h"
 #include "sim/ext/services/design/nesting.h"
 #include "sim/ext/services/report/handler_times.h"
-#include "sim/report/load_words.h"
+#include "sim/report/design/load_words.h"
 #include "sim/report/metric_words.h"
 #include "sim/run/words/phrase.h"
 

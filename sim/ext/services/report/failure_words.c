@@ -2,7 +2,7 @@
 
 #include "sim/ext/services/report/lock_words.h"
 #include "sim/ext/services/report/request_work.h"
-#include "sim/report/fault_words.h"
+#include "sim/report/design/fault_words.h"
 #include "sim/report/findings/tell.h"
 #include "sim/scenario/model_traits.h"
 

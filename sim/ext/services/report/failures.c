@@ -3,7 +3,7 @@
 #include "sim/base/memory.h"
 #include "sim/ext/services/design/nesting.h"
 #include "sim/ext/services/report/request_work.h"
-#include "sim/report/fault_words.h"
+#include "sim/report/design/fault_words.h"
 
 #include <stdlib.h>
 

@@ -1,7 +1,7 @@
-#include "sim/report/assumed.h"
+#include "sim/report/design/assumed.h"
 
 #include "sim/format/json.h"
-#include "sim/report/simulated.h"
+#include "sim/report/design/simulated.h"
 #include "sim/scenario/model_traits.h"
 #include "sim/scenario/places/regions.h"
 

@@ -1,7 +1,7 @@
 /* The facts about a design that a report lists after its findings: what Spacelike has assumed, and what may tell the
  * design from others. As in simulated.h, a value that the author did not write is followed by "*". */
-#ifndef SIM_REPORT_ASSUMED_H
-#define SIM_REPORT_ASSUMED_H
+#ifndef SIM_REPORT_DESIGN_ASSUMED_H
+#define SIM_REPORT_DESIGN_ASSUMED_H
 
 #include "sim/run/words/phrase.h"
 #include "sim/scenario/scenario.h"

@@ -1,6 +1,6 @@
 /* Systems, and the sides of their partitions, in words for people. */
-#ifndef SIM_REPORT_SYSTEM_WORDS_H
-#define SIM_REPORT_SYSTEM_WORDS_H
+#ifndef SIM_REPORT_DESIGN_SYSTEM_WORDS_H
+#define SIM_REPORT_DESIGN_SYSTEM_WORDS_H
 
 #include "sim/run/run.h"
 #include "sim/run/words/phrase.h"

@@ -1,6 +1,6 @@
 /* Faults in words for people, with the nodes as the subject. */
-#ifndef SIM_REPORT_FAULT_WORDS_H
-#define SIM_REPORT_FAULT_WORDS_H
+#ifndef SIM_REPORT_DESIGN_FAULT_WORDS_H
+#define SIM_REPORT_DESIGN_FAULT_WORDS_H
 
 #include "sim/analysis/design_facts.h"
 #include "sim/analysis/faults.h"

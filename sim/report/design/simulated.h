@@ -1,9 +1,9 @@
 /* What a scenario simulates, in a line for its design and one for its clients. They are in the JSON, and in a verbose
  * report. A value that the scenario's author did not write is followed by "*". */
-#ifndef SIM_REPORT_SIMULATED_H
-#define SIM_REPORT_SIMULATED_H
+#ifndef SIM_REPORT_DESIGN_SIMULATED_H
+#define SIM_REPORT_DESIGN_SIMULATED_H
 
-#include "sim/report/assumed.h"
+#include "sim/report/design/assumed.h"
 #include "sim/run/words/phrase.h"
 #include "sim/scenario/scenario.h"
 

@@ -1,6 +1,6 @@
 /* The longest way between two regions that share keys, for the plot of a comparison. */
-#ifndef SIM_REPORT_LONGEST_WAY_H
-#define SIM_REPORT_LONGEST_WAY_H
+#ifndef SIM_REPORT_DESIGN_LONGEST_WAY_H
+#define SIM_REPORT_DESIGN_LONGEST_WAY_H
 
 #include "sim/analysis/service/limits.h"
 #include "sim/run/words/phrase.h"

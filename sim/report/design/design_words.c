@@ -1,4 +1,4 @@
-#include "sim/report/design_words.h"
+#include "sim/report/design/design_words.h"
 
 #include "sim/analysis/weak_reads.h"
 #include "sim/inputs/celebrities.h"

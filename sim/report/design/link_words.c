@@ -1,4 +1,4 @@
-#include "sim/report/link_words.h"
+#include "sim/report/design/link_words.h"
 
 #include "sim/run/words/names.h"
 

@@ -1,4 +1,4 @@
-#include "sim/report/longest_way.h"
+#include "sim/report/design/longest_way.h"
 
 #include "sim/base/memory.h"
 #include "sim/run/setting.h"

@@ -1,6 +1,6 @@
 /* Names the links of a partition that does not split a system cleanly. */
-#ifndef SIM_REPORT_LINK_WORDS_H
-#define SIM_REPORT_LINK_WORDS_H
+#ifndef SIM_REPORT_DESIGN_LINK_WORDS_H
+#define SIM_REPORT_DESIGN_LINK_WORDS_H
 
 #include "sim/run/run.h"
 #include "sim/run/words/phrase.h"

@@ -1,6 +1,6 @@
 /* Loads, and the resources that they fill, in words. */
-#ifndef SIM_REPORT_LOAD_WORDS_H
-#define SIM_REPORT_LOAD_WORDS_H
+#ifndef SIM_REPORT_DESIGN_LOAD_WORDS_H
+#define SIM_REPORT_DESIGN_LOAD_WORDS_H
 
 #include "sim/analysis/utilisation.h"
 #include "sim/format/json_write.h"

@@ -1,6 +1,6 @@
 /* What follows from the settings of a store or a feed, in words. */
-#ifndef SIM_REPORT_DESIGN_WORDS_H
-#define SIM_REPORT_DESIGN_WORDS_H
+#ifndef SIM_REPORT_DESIGN_DESIGN_WORDS_H
+#define SIM_REPORT_DESIGN_DESIGN_WORDS_H
 
 #include "sim/analysis/design_facts.h"
 #include "sim/analysis/feed_facts.h"

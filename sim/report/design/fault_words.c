@@ -1,8 +1,8 @@
-#include "sim/report/fault_words.h"
+#include "sim/report/design/fault_words.h"
 
 #include "sim/analysis/requests.h"
 #include "sim/machine/disk/long_boot.h"
-#include "sim/report/link_words.h"
+#include "sim/report/design/link_words.h"
 #include "sim/run/words/names.h"
 #include "sim/scenario/places/regions.h"
 

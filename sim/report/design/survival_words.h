@@ -1,6 +1,6 @@
 /* What a design survives, in words. */
-#ifndef SIM_REPORT_SURVIVAL_WORDS_H
-#define SIM_REPORT_SURVIVAL_WORDS_H
+#ifndef SIM_REPORT_DESIGN_SURVIVAL_WORDS_H
+#define SIM_REPORT_DESIGN_SURVIVAL_WORDS_H
 
 #include "sim/analysis/survival/survival.h"
 #include "sim/run/words/phrase.h"

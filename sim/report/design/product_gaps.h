@@ -1,6 +1,6 @@
 /* What the model of a product lacks, as far as a run has met it (struct product_gap). */
-#ifndef SIM_REPORT_PRODUCT_GAPS_H
-#define SIM_REPORT_PRODUCT_GAPS_H
+#ifndef SIM_REPORT_DESIGN_PRODUCT_GAPS_H
+#define SIM_REPORT_DESIGN_PRODUCT_GAPS_H
 
 #include "sim/run/run.h"
 #include "sim/run/words/phrase.h"

@@ -1,4 +1,4 @@
-#include "sim/report/load_words.h"
+#include "sim/report/design/load_words.h"
 
 #include "sim/analysis/load/load_dial.h"
 #include "sim/base/units.h"

@@ -1,4 +1,4 @@
-#include "sim/report/product_gaps.h"
+#include "sim/report/design/product_gaps.h"
 
 #include "sim/analysis/product_gaps.h"
 #include "sim/scenario/product/product_name.h"

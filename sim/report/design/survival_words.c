@@ -1,5 +1,5 @@
 /* What a design survives, in words and as JSON. */
-#include "sim/report/survival_words.h"
+#include "sim/report/design/survival_words.h"
 
 #include "sim/run/words/names.h"
 

@@ -1,6 +1,6 @@
 /* The values come from the scenario as it was read, so they are those that a run uses. What its author wrote only
  * decides the marks. Parameters have the names and values that a scenario would give them. */
-#include "sim/report/simulated.h"
+#include "sim/report/design/simulated.h"
 
 #include "sim/analysis/design_facts.h"
 #include "sim/analysis/feed_facts.h"

@@ -1,4 +1,4 @@
-#include "sim/report/system_words.h"
+#include "sim/report/design/system_words.h"
 
 #include "sim/base/memory.h"
 #include "sim/format/json.h"
