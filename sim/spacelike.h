@@ -43,7 +43,7 @@ extern "C" {
 #include "spacelike/parts.h"
 #include "spacelike/sql.h"
 
-#define SPACELIKE_ABI 29
+#define SPACELIKE_ABI 30
 
 struct message_words;
 struct model_invariant;
@@ -63,7 +63,8 @@ struct model_layout;
  *   handlers       timer, reply, recover, join, admin, release, work_done, closed, stop, request_begins,
  *                  deferred, copied
  *   disk           disk_done, disk_read, records
- *   parameters     params_bytes, parameters, check_params, check_system, advise, advise_run, acts_at_client
+ *   parameters     params_bytes, parameters, check_params, check_system, longest_run, advise, advise_run,
+ *                  acts_at_client
  *   names          messages, layouts, describe, timers, metrics, stories, source, family
  *   claims         claims, claim_stands, claim_bounds, boundaries, promises, quorum_rule, traits, waived_rules,
  *                  allows_stale_reads
@@ -256,6 +257,7 @@ struct model {
      * redirects. */
     size_t (*replicas)(const void *state, uint64_t key, uint32_t *indices, size_t room);
     const struct model_laws *laws; /* spacelike/laws.h; NULL: only the marks of its state are judged */
+    sim_time longest_run;          /* a longer scenario is refused, because ids would overflow; 0: no limit */
 };
 
 /* ---- Models in separate libraries ------------------------------------------------------------------------------- */

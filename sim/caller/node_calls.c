@@ -289,7 +289,8 @@ struct request node_step(const struct node *node, const struct request *of, uint
                               .is_asked = of->is_asked,
                               .deadline = of->deadline,
                               .endpoint = of->endpoint,
-                              .id = of->id};
+                              .id = of->id,
+                              .began = of->began};
     return request;
 }
 
@@ -318,6 +319,7 @@ static uint64_t start_call(struct node *node, uint32_t use, node_id first, const
         call->request.session = user->session;
         call->request.sequence = ++user->sequence;
         call->request.clock = node_wall(node);
+        call->request.began = world_now(cluster_world(cluster_of(node)));
         const struct effect_hooks *hooks = cluster_effect_hooks(cluster_of(node));
         if (request->effect != 0 && hooks->sent != NULL) {
             hooks->sent(hooks->context, &call->request);

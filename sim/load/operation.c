@@ -103,6 +103,7 @@ static void begin(struct load *load, uint32_t slot) {
         .session = load_session_of(load, client),
         .sequence = operation->sequence,
         .clock = cluster_wall(load->cluster, load->first_client + client),
+        .began = world_now(cluster_world(load->cluster)),
         .key = operation->key,
         .value = operation->value,
         .expected = operation->expected,

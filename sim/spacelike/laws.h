@@ -5,7 +5,7 @@
  * has lost or damaged what it had confirmed, they are excused.
  *
  * The first three need only marks: `is_durable`, `is_final` and `grows` in the table of the state (fields.h), and a
- * table of the messages that vouch. The last two are asserted by the model's code. */
+ * table of the messages that vouch. The others are asserted by the model's code. */
 #ifndef SPACELIKE_LAWS_H
 #define SPACELIKE_LAWS_H
 
@@ -21,6 +21,7 @@ enum law {
     LAW_RESTART,  /* a restart rebuilds the durable state */
     LAW_DERIVED,  /* derived state equals what the log implies */
     LAW_REPLIES,  /* a reply counts only for a call that it can answer */
+    LAW_ORDER,    /* a write begins only when the records that it needs are durable */
     LAW_COUNT
 };
 
@@ -70,6 +71,11 @@ uint64_t *node_law_memory(const struct node *node, const char *name, uint64_t ke
  * not when it is repeated. Call the second one where the running handler's message counts as its reply. */
 void node_begin_call(const struct node *node, const char *name, uint64_t key);
 void node_count_as_reply(const struct node *node, const char *name, uint64_t key);
+
+/* A crash may keep any of the writes in progress, and lose the others. So if a write is only correct together with an
+ * earlier record, that record must be durable first. Call this before such a write, once for each record that it needs.
+ * The words are for the report: node_write_needs(node, "writes a snapshot", "its term", term_ticket). */
+void node_write_needs(const struct node *node, const char *action, const char *record, disk_ticket ticket);
 
 #ifdef __cplusplus
 }

@@ -222,6 +222,15 @@ void node_fold(struct node *node, uint64_t word);
 /* Publishes a fact, for invariants, metrics and pictures. */
 void node_probe(struct node *node, enum probe_kind kind, uint64_t a, uint64_t b, uint64_t c);
 
+/* Stopwatches, for a time metric that begins at one node and ends at another. The difference of two clocks would
+ * measure their skew, but a stopwatch shows true time. No real node knows that, so never act on it.
+ *
+ * All nodes of a model share the stopwatch of an item. It runs from the moment at which the client invoked `request`,
+ * or from now if that is NULL. Only its first start counts, and until then it shows 0. */
+struct request;
+void node_start_stopwatch(struct node *node, uint64_t item, const struct request *request);
+sim_time node_read_stopwatch(const struct node *node, uint64_t item);
+
 /* A hash for the contents of probes. It gives the same result on every machine. Start with hash 0. */
 uint64_t probe_hash(uint64_t hash, uint64_t word);
 uint64_t probe_hash_words(uint64_t hash, const uint64_t *words, size_t count); /* adds the words in order */

@@ -53,6 +53,7 @@ struct request {
     /* The transaction that waits for this statement or OP_REQUEST: a number that no other one has; 0: none. */
     uint32_t transaction;
     uint32_t attempt; /* of its caller, from 1; 0: unknown */
+    sim_time began;   /* used internally: the true time at which `clock` was read */
 };
 
 /* Why a request has failed, or its transaction was aborted. Reports count failures by it. */

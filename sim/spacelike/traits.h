@@ -38,7 +38,8 @@ enum trait_kind {
     /* The next two are about the whole model again, and about "existing_keys". */
     TRAIT_LOADS_DATA,      /* its state is in memory, so a restart reads them with its snapshot */
     TRAIT_COPIES_TO_EMPTY, /* it copies them to a node that lacks them; otherwise they are restored before it starts */
-    TRAIT_FAILOVER_WAIT    /* `parameter` is a wait that a failover takes in addition to the election timeout */
+    TRAIT_FAILOVER_WAIT,   /* `parameter` is a wait that a failover takes in addition to the election timeout */
+    TRAIT_SKEW_BOUND       /* claims about data assume that the nodes' wall clocks differ by less than `parameter` */
 };
 
 struct model_trait {

@@ -9,11 +9,9 @@
 #include <stdio.h>
 #include <string.h>
 
-const char *const law_names[LAW_COUNT] = {[LAW_VOUCHING] = "vouching",
-                                          [LAW_FINAL] = "final-fields",
-                                          [LAW_RESTART] = "restart",
-                                          [LAW_DERIVED] = "derived-state",
-                                          [LAW_REPLIES] = "matching-replies"};
+const char *const law_names[LAW_COUNT] = {
+    [LAW_VOUCHING] = "vouching",     [LAW_FINAL] = "final-fields",       [LAW_RESTART] = "restart",
+    [LAW_DERIVED] = "derived-state", [LAW_REPLIES] = "matching-replies", [LAW_ORDER] = "write-order"};
 
 enum law law_find(const char *name) {
     int law = 0;
@@ -158,6 +156,10 @@ void laws_note_write(const struct node *node, const struct written *written) {
     if (written->fields != NULL && laws_of_system(node)->needs_touched) {
         fields_each_topic(written->fields, written->bytes, written->size, touch_entries, (void *)node);
     }
+}
+
+void node_write_needs(const struct node *node, const char *action, const char *record, disk_ticket ticket) {
+    NODE_LAW(node, LAW_ORDER, node_disk_done(node, ticket), "%s before %s is durable", action, record);
 }
 
 void laws_note_send(const struct node *node, const struct packet *packet, disk_ticket awaited) {
