@@ -29,8 +29,8 @@ void ballot_enter(struct node *node, struct ballot *ballot, uint64_t term, node_
     node_probe(node, PROBE_PROMISE, 0, term, voted_for);
 }
 
-/* A log entry may survive a crash although the term that was written before it does not. In that case the node has sent
- * nothing in that term. */
+/* A log entry or a snapshot may survive a crash although the term that was written before it does not. In that case the
+ * node has sent nothing in that term. */
 void ballot_recover(struct node *node, struct ballot *ballot, uint64_t last_term) {
     size_t bytes = 0;
     const struct ballot_record *record = node_record_get(node, ballot->record, &bytes);

@@ -74,7 +74,7 @@ static void after_step(const struct node *node, const void *state) {
 }
 
 const struct model_laws memory_laws = {
-    .asserted = 1u << LAW_VOUCHING | 1u << LAW_FINAL | 1u << LAW_DERIVED,
+    .asserted = 1u << LAW_VOUCHING | 1u << LAW_FINAL | 1u << LAW_DERIVED | 1u << LAW_ORDER,
     .after_step = after_step,
     .list_durable = list_durable,
     .owes_write = owes_write,

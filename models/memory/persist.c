@@ -143,8 +143,9 @@ void memory_write_base(struct node *node, struct memory_node *mem) {
 /* A crash during a write may keep any part of it, so the old log is removed only when the base is durable. */
 void memory_written(struct node *node, struct memory_node *mem) {
     if (mem->base_ticket != 0 && node_disk_done(node, mem->base_ticket)) {
-        mem->base_ticket = 0;
         assert(mem->base_end <= mem->log_end);
+        node_write_needs(node, "trims its log", "the base", mem->base_ticket);
+        mem->base_ticket = 0;
         node_log_trim(node, mem->base_end);
     }
 }

@@ -60,6 +60,7 @@ void px_snapshot_progress(struct node *node, struct paxos *px) {
         durable_log_drop(&px->log, px->snapshot->slot - trailing);
     }
     assert(px->log.first <= px->snapshot->slot + 1); /* every slot is in the snapshot or in the log */
+    node_write_needs(node, "trims its log", "the snapshot", px->snapshot_ticket);
     durable_log_trim(node, &px->log);
 }
 

@@ -47,4 +47,8 @@ static void after_step(const struct node *node, const void *state) {
              mq->applied, covered, mq->log.first, mq_last(mq));
 }
 
-const struct model_laws mq_laws = {.vouches = vouches, .asserted = 1u << LAW_DERIVED, .after_step = after_step};
+const struct model_laws mq_laws = {
+    .vouches = vouches,
+    .asserted = 1u << LAW_DERIVED | 1u << LAW_ORDER,
+    .after_step = after_step,
+};

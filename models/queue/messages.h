@@ -71,7 +71,7 @@ struct mq_letter { /* a dead letter, sent to the node that has the dead-letter q
 /* A snapshot of a node's whole state after an entry, in one block. It is written to the node's disk, and sent to
  * followers that need entries that are no longer in the log. */
 struct mq_image {
-    uint64_t term;         /* term of the leader that sends it */
+    uint64_t term;         /* term of the node that sends or saves it */
     uint64_t first_record; /* on a node's own disk: the first log record after the image */
     uint64_t checksum;     /* checksum of everything after this field */
     uint64_t index, index_term, chain;

@@ -44,7 +44,8 @@ void mq_recover(struct node *node, void *state) {
     boot(node, mq);
     mq_recover_snapshot(node, mq);
     mq_log_recover(node, mq);
-    ballot_recover(node, &mq->ballot, mq_term_at(mq, mq_last(mq)));
+    const uint64_t logged = mq_term_at(mq, mq_last(mq)), saved = mq->snapshot != NULL ? mq->snapshot->term : 0;
+    ballot_recover(node, &mq->ballot, logged > saved ? logged : saved);
     if (mq->is_alone) {
         mq->committed = mq_last(mq);
         mq_apply(node, mq); /* replays the log without replies or metrics */

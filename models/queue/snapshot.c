@@ -12,7 +12,12 @@ static void publish(struct node *node, const struct mq_node *mq) {
     }
 }
 
+/* A follower takes every committed entry for a match (follow.c). That is true only for leaders from the term of the
+ * commit on (Raft 5.4). A crash may keep the snapshot and lose the record of that term, so the snapshot has it too. */
 static void save(struct node *node, struct mq_node *mq) {
+    if (mq->snapshot->term < mq->ballot.term) {
+        mq->snapshot->term = mq->ballot.term;
+    }
     node_disk_extra(node, (size_t)mq->snapshot->value_bytes);
     mq->snapshot_ticket = node_record_put(node, MQ_RECORD_SNAPSHOT, mq->snapshot, mq_image_bytes(mq->snapshot));
     mq->is_trim_due = true;
@@ -40,6 +45,7 @@ void mq_take_snapshot(struct node *node, struct mq_node *mq) {
 void mq_snapshot_synced(struct node *node, struct mq_node *mq) {
     if (mq->is_trim_due && node_disk_done(node, mq->snapshot_ticket)) {
         mq->is_trim_due = false;
+        node_write_needs(node, "trims its log", "the snapshot", mq->snapshot_ticket);
         node_log_trim(node, mq->snapshot->first_record);
     }
 }

@@ -45,7 +45,7 @@ static void after_step(const struct node *node, const void *state) {
 }
 
 const struct model_laws quorum_laws = {
-    .asserted = 1u << LAW_VOUCHING | 1u << LAW_DERIVED | 1u << LAW_REPLIES,
+    .asserted = 1u << LAW_VOUCHING | 1u << LAW_DERIVED | 1u << LAW_REPLIES | 1u << LAW_ORDER,
     .after_step = after_step,
     .list_durable = list_durable,
 };

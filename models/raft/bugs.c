@@ -232,3 +232,10 @@ void rf_bug_grant_whole_lease(const struct node *node, struct grant_basis *basis
         basis->lease_left = basis->lease;
     }
 }
+
+/* early-snapshot: a snapshot waits only for the entries that it covers. */
+void rf_bug_save_before_term(const struct node *node, bool *is_durable) {
+    if (rf_has_bug(node, RF_BUG_EARLY_SNAPSHOT)) {
+        *is_durable = true;
+    }
+}

@@ -41,7 +41,8 @@ enum rf_bug {
     RF_BUG_R30,
     RF_BUG_OVERWRITE_LEADER_LOG,
     RF_BUG_LATE_GRANT,
-    RF_BUG_LONG_GRANT
+    RF_BUG_LONG_GRANT,
+    RF_BUG_EARLY_SNAPSHOT
 };
 
 bool rf_has_bug(const struct node *node, enum rf_bug bug);
@@ -82,5 +83,6 @@ void rf_bug_trim_before_save(struct node *node, struct raft *raft, uint64_t limi
 void rf_bug_clean_log(struct node *node, struct raft *raft);
 void rf_bug_count_from_arrival(const struct node *node, struct grant *grant);
 void rf_bug_grant_whole_lease(const struct node *node, struct grant_basis *basis);
+void rf_bug_save_before_term(const struct node *node, bool *is_durable);
 
 #endif

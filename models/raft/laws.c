@@ -64,7 +64,7 @@ static void after_step(const struct node *node, const void *state) {
 
 const struct model_laws rf_laws = {
     .vouches = vouches,
-    .asserted = 1u << LAW_DERIVED | 1u << LAW_REPLIES,
+    .asserted = 1u << LAW_DERIVED | 1u << LAW_REPLIES | 1u << LAW_ORDER,
     .after_step = after_step,
     .owes_write = owes_write,
 };

@@ -51,10 +51,16 @@ static const char *const joining_meanings[] = {
     NULL,
 };
 
-static const char *const bug_choices[] = {
-    "none",       "R01",        "R02", "R03", "R05", "R06", "R08", "R09", "R10", "R11", "R12", "R13",
-    "R14",        "R15",        "R16", "R17", "R18", "R19", "R20", "R21", "R22", "R26", "R30", "overwrite-leader-log",
-    "late-grant", "long-grant", NULL};
+static const char *const bug_choices[] = {"none",       "R01",        "R02",
+                                          "R03",        "R05",        "R06",
+                                          "R08",        "R09",        "R10",
+                                          "R11",        "R12",        "R13",
+                                          "R14",        "R15",        "R16",
+                                          "R17",        "R18",        "R19",
+                                          "R20",        "R21",        "R22",
+                                          "R26",        "R30",        "overwrite-leader-log",
+                                          "late-grant", "long-grant", "early-snapshot",
+                                          NULL};
 static const char *const bug_meanings[] = {
     "the protocol as published",
     "a leader commits an older term's entry by counting its replicas (Raft 5.4.2, figure 8)",
@@ -82,6 +88,7 @@ static const char *const bug_meanings[] = {
     "a new leader drops the entries that it does not know to be committed",
     "a replica counts a read lease, or the age of its state, from the arrival of the leader's reply",
     "a leader grants a whole read lease, however little is left of its own",
+    "a snapshot is written before the term is durable, so a crash can bring it back to an earlier term",
     NULL,
 };
 

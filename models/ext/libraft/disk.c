@@ -83,10 +83,13 @@ int lr_load(struct raft_io *io, raft_term *term, raft_id *voted_for, struct raft
     if (error != 0) {
         return error;
     }
-    /* A log entry may survive a crash although the term that was written before it does not. In that case the node has
-     * sent nothing in that term. */
-    if (*count > 0 && (*entries)[*count - 1].term > lr->metadata.term) {
-        lr->metadata.term = (*entries)[*count - 1].term;
+    /* A log entry or a snapshot may survive a crash although the term that was written before it does not. In that case
+     * the node has sent nothing in that term. */
+    const uint64_t logged = *count > 0 ? (*entries)[*count - 1].term : 0;
+    const uint64_t saved = lr->saved_snapshot != NULL ? lr->saved_snapshot->term : 0;
+    const uint64_t newest = logged > saved ? logged : saved;
+    if (newest > lr->metadata.term) {
+        lr->metadata.term = newest;
         lr->metadata.voted_for = 0;
         lr_save_metadata(lr);
     }

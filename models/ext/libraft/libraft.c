@@ -195,6 +195,8 @@ static const struct model_trait traits[] = {
     {TRAIT_NONE, NULL, NULL},
 };
 
+static const struct model_laws laws = {.asserted = 1u << LAW_ORDER};
+
 const struct model lr_model = {
     .abi = SPACELIKE_ABI,
     .name = "libraft",
@@ -209,6 +211,7 @@ const struct model lr_model = {
     .claims = lr_claims,
     .claim_stands = lr_claim_stands,
     .boundaries = lr_boundaries,
+    .laws = &laws,
     .operations = OPERATIONS_ON_KEYS | 1u << OP_REQUEST | 1u << OP_TRANSACTION,
     .has_leader = true,
     .check_params = lr_check_params,

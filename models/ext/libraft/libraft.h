@@ -8,6 +8,7 @@
 #include "models/ext/libraft/messages.h"
 #include "models/ext/libraft/model.h"
 #include "models/ext/libraft/parameters.h"
+#include "sim/spacelike/laws.h"
 
 #include <raft.h>
 

@@ -49,7 +49,7 @@ struct lr_members {
 };
 
 struct lr_snapshot {
-    uint64_t term; /* term of the leader, in a message */
+    uint64_t term; /* term of the node that sends or saves it */
     uint64_t last_index, last_term;
     uint64_t members_index;
     struct lr_members members; /* the configuration at members_index */

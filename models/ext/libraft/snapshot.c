@@ -14,6 +14,7 @@ size_t lr_snapshot_bytes(const struct lr_snapshot *snapshot) {
 static struct lr_snapshot *flatten(const struct libraft *lr, const struct raft_snapshot *from) {
     const struct lr_state *state = from->bufs[0].base;
     struct lr_snapshot *to = node_alloc(lr->node, sizeof *to + from->bufs[0].len);
+    to->term = lr->metadata.term; /* its own record may still be in progress (disk.c) */
     to->last_index = from->index;
     to->last_term = from->term;
     to->members_index = from->configuration_index;
@@ -44,6 +45,7 @@ int lr_snapshot_put(struct raft_io *io, unsigned trailing, struct raft_io_snapsh
 /* A snapshot from another server replaces the whole log. For such a snapshot, the library asks to keep no entries. */
 void lr_snapshot_saved(struct libraft *lr, const struct lr_pending *put) {
     assert(node_disk_done(lr->node, put->ticket)); /* entries are dropped only when the snapshot is on disk */
+    node_write_needs(lr->node, "trims its log", "the snapshot", put->ticket);
     uint64_t last = put->snapshot->last_index;
     node_free(lr->node, lr->saved_snapshot);
     lr->saved_snapshot = put->snapshot;

@@ -38,7 +38,7 @@ static void write_piece(struct node *node, struct storage *st, struct storage_jo
     while (job->next < job->image_count && bytes < (uint64_t)st->params->piece) {
         const struct storage_image *image = &job->images[job->next++];
         node_disk_extra(node, image->bytes - image->size);
-        job->last = node_page_put(node, image->slot, image->rows, image->size);
+        job->last = job->pages = node_page_put(node, image->slot, image->rows, image->size);
         bytes += image->bytes;
     }
     note_bytes(node, st, job, bytes);
@@ -50,6 +50,7 @@ static void end(struct node *node, struct storage *st, struct storage_job *job) 
     /* Write-ahead logging: a record is removed only when a root includes it. */
     assert(trimmed <= st->base.position || st->params->bug == STORAGE_BUG_B01);
     if (trimmed > node_log_first(node)) {
+        node_write_needs(node, "trims its log", "the root", job->first);
         node_log_trim(node, trimmed);
     }
     for (uint32_t i = 0; i < job->garbage.count; i++) {
@@ -77,6 +78,7 @@ static void write_root(struct node *node, struct storage *st, struct storage_job
     if (st->params->engine == STORAGE_LSM) {
         storage_root_make(node, st, job, &st->base);
     }
+    node_write_needs(node, "writes a root", "its last page", job->pages);
     job->first = job->last = node_record_put(node, STORAGE_RECORD_ROOT, job->root, job->root_bytes);
     note_bytes(node, st, job, job->root_bytes);
 }

@@ -310,6 +310,8 @@ static const struct metric_story stories[] = {
     {0, NULL},
 };
 
+static const struct model_laws laws = {.asserted = 1u << LAW_ORDER};
+
 const struct model storage_model = {
     .abi = SPACELIKE_ABI,
     .name = "storage",
@@ -323,6 +325,7 @@ const struct model storage_model = {
     .records = records,
     .claims = storage_claims,
     .boundaries = storage_boundaries,
+    .laws = &laws,
     .metrics = metrics,
     .stories = stories,
     .operations =

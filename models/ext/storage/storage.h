@@ -5,6 +5,7 @@
 #define MODELS_STORAGE_STORAGE_H
 
 #include "models/ext/storage/data.h"
+#include "sim/spacelike/laws.h"
 
 enum storage_engine { STORAGE_BTREE, STORAGE_LSM };
 enum storage_compaction { STORAGE_LEVELLED, STORAGE_TIERED };
@@ -110,6 +111,7 @@ struct storage_job {
     uint32_t begun, next;       /* images from `begun` to `next` are being written */
     uint64_t to_read, reading;  /* bytes of input left to read; number of the current read, 0: none */
     disk_ticket first, last;    /* tickets of the current writes; 0: none */
+    disk_ticket pages;          /* ticket of the last page; 0: none */
     struct storage_tree output; /* the output run, for an LSM tree */
     uint64_t input;             /* newest run that is merged */
     uint32_t input_count;       /* number of runs after it that are merged too */

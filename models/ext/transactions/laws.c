@@ -31,7 +31,7 @@ static bool owes_write(const struct node *node, const void *state) {
 }
 
 const struct model_laws tx_laws = {
-    .asserted = 1u << LAW_VOUCHING,
+    .asserted = 1u << LAW_VOUCHING | 1u << LAW_ORDER,
     .list_durable = list_durable,
     .owes_write = owes_write,
 };

@@ -81,6 +81,7 @@ void tx_save_base(struct node *node, struct tx_server *server) {
  * is durable. */
 void tx_trim_log(struct node *node, struct tx_server *server) {
     if (server->base_ticket != 0 && node_disk_done(node, server->base_ticket)) {
+        node_write_needs(node, "trims its log", "the base", server->base_ticket);
         server->base_ticket = 0;
         node_log_trim(node, server->base_end);
     }

@@ -85,6 +85,7 @@ bool zb_join(struct node *node, struct zab *zab) {
     /* Phase 2: a server that claims an epoch has its history, even after a crash. */
     assert(has_durable_history(node, zab) || zb_has_bug(node, ZB_BUG_Z01));
     if (zab->epochs.current != zab->epoch) {
+        node_write_needs(node, "stores its new epoch", "the history of that epoch", zab->join_ticket);
         zb_write_epochs(node, zab, zab->epochs.accepted, zab->epoch);
         zab->join_ticket = zab->epochs_ticket;
         if (!node_disk_done(node, zab->join_ticket)) {

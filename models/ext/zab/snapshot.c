@@ -166,5 +166,6 @@ void zb_snapshot_progress(struct node *node, struct zab *zab) {
     zab->is_trim_due = false;
     node_disk_checkpoint(node, durable_log_record(&zab->log, index + 1), existing_bytes(node, zab));
     zb_drop(zab, index > trailing ? index - trailing : 0);
+    node_write_needs(node, "trims its log", "the snapshot", zab->snapshot_ticket);
     durable_log_trim(node, &zab->log);
 }

@@ -2,9 +2,9 @@
  * of the others, and then drops the entries that it covers.
  *
  * All nodes take snapshots at the same indices, so that their states can be compared there (PROBE_SNAPSHOT). A snapshot
- * is written only when the log that it covers is durable, since a crash can keep any subset of the unfinished writes:
- * for example the snapshot, but not the truncation of a conflicting log. The log's head is trimmed only when the
- * snapshot is durable. A few entries before it stay in memory, for followers that lag only a little. */
+ * is written only when the term and the log that it covers are durable, since a crash can keep any subset of the
+ * unfinished writes: for example the snapshot, but not the truncation of a conflicting log. The log's head is trimmed
+ * only when the snapshot is durable. A few entries before it stay in memory, for followers that lag only a little. */
 #include "models/raft/raft.h"
 
 #include "models/raft/reads/reads.h"
@@ -51,6 +51,8 @@ static disk_ticket covered_ticket(const struct raft *raft) {
  * on disk already, so a node that has one does not write the values again. */
 static void save(struct node *node, struct raft *raft) {
     rf_assert_sound(node, node_disk_done(node, covered_ticket(raft)));
+    node_write_needs(node, "writes a snapshot", "its term", raft->ballot.ticket);
+    node_write_needs(node, "writes a snapshot", "the log that it covers", covered_ticket(raft));
     const bool has_database = rf_params(node)->save_every > 0;
     if (!has_database) {
         node_disk_extra(node, (size_t)raft->snapshot->value_bytes);
@@ -140,15 +142,26 @@ static void note_checkpoint(struct node *node, const struct rf_snapshot *snapsho
     node_disk_checkpoint(node, snapshot->position.next_record, in_database + rf_existing_bytes(node, snapshot));
 }
 
+/* A follower takes every compacted entry for a match (append.c). That is true only for leaders from the term of the
+ * commit on (Raft 5.4), so a node with the snapshot must never return to an earlier term. */
+static bool is_term_durable(const struct node *node, const struct raft *raft) {
+    bool is_durable = node_disk_done(node, raft->ballot.ticket);
+    rf_bug_save_before_term(node, &is_durable);
+    return is_durable;
+}
+
 void rf_snapshot_progress(struct node *node, struct raft *raft) {
     if ((!raft->is_trim_due && !raft->is_save_due) || !node_disk_done(node, raft->snapshot_ticket)) {
         return;
     }
     if (raft->is_save_due) {
-        save(node, raft);
+        if (is_term_durable(node, raft)) {
+            save(node, raft);
+        }
     } else if (!rf_bug_write_position(node, raft)) {
         raft->is_trim_due = raft->is_installing = false;
         note_checkpoint(node, raft->snapshot);
+        node_write_needs(node, "trims its log", "the snapshot", raft->snapshot_ticket);
         rf_log_trim(node, raft, trim_limit(node, raft));
     }
 }
