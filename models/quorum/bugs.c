@@ -75,3 +75,10 @@ void quorum_bug_ignore_regions(const struct node *node, bool *needs_all) {
         *needs_all = false;
     }
 }
+
+/* unstored-deletion: a deletion that seems older than the grace period is acknowledged, and not stored. */
+void quorum_bug_skip_old_deletion(const struct node *node, bool *may_skip) {
+    if (quorum_has_bug(node, QUORUM_BUG_UNSTORED_DELETION)) {
+        *may_skip = true;
+    }
+}

@@ -23,7 +23,8 @@ enum quorum_bug {
     QUORUM_BUG_UNSTORED_REPAIR,
     QUORUM_BUG_OLD_HINT,
     QUORUM_BUG_MOVED_KEY,
-    QUORUM_BUG_ONE_GIVER
+    QUORUM_BUG_ONE_GIVER,
+    QUORUM_BUG_UNSTORED_DELETION
 };
 
 bool quorum_has_bug(const struct node *node, enum quorum_bug bug);
@@ -43,5 +44,6 @@ void quorum_bug_forget_sent_hints(struct node *node, struct quorum *quorum, uint
 bool quorum_bug_skips_foreign_key(const struct node *node, const struct quorum *quorum, uint64_t key, uint32_t type);
 bool quorum_bug_skips_removal(const struct node *node, const struct quorum *quorum, uint32_t home, uint64_t key);
 void quorum_bug_ignore_regions(const struct node *node, bool *needs_all);
+void quorum_bug_skip_old_deletion(const struct node *node, bool *may_skip);
 
 #endif

@@ -73,9 +73,20 @@ static const char *const handoff_meanings[] = {
     "other nodes stand in for replicas that do not reply, and count towards the quorum (Dynamo 4.6)",
     NULL,
 };
-static const char *const bugs[] = {
-    "none",     "Q01",       "Q02",       "Q03", "Q04", "Q05", "Q06", "unstored-write", "unstored-repair",
-    "old-hint", "moved-key", "one-giver", NULL};
+static const char *const bugs[] = {"none",
+                                   "Q01",
+                                   "Q02",
+                                   "Q03",
+                                   "Q04",
+                                   "Q05",
+                                   "Q06",
+                                   "unstored-write",
+                                   "unstored-repair",
+                                   "old-hint",
+                                   "moved-key",
+                                   "one-giver",
+                                   "unstored-deletion",
+                                   NULL};
 static const char *const bug_meanings[] = {
     "the protocol as published",
     "one replica's reply is enough, whatever r and w are",
@@ -89,6 +100,7 @@ static const char *const bug_meanings[] = {
     "a delivered hint stays on the disk, so a restart brings it back",
     "a key that has moved away stays on the disk, so a restart brings it back if the node owns it again",
     "a key that moves to another region is streamed only by the owner that loses it",
+    "a replica acknowledges a deletion that its clock takes for older than `tombstone_grace`, and does not store it",
     NULL,
 };
 

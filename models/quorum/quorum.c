@@ -307,6 +307,7 @@ static const struct model_trait traits[] = {
     {TRAIT_DECISIVE, "timeout", NULL},
     {TRAIT_TIMESTAMPS, "timestamps", "versions=last_write timestamps=client"},
     {TRAIT_TIMESTAMPS, NULL, "versions=siblings"},
+    {TRAIT_SKEW_BOUND, "tombstone_grace", NULL},
     {TRAIT_MAIN, "r", "read_level=counts"},
     {TRAIT_MAIN, "read_level", "read_level=one|quorum|all|local_quorum|each_quorum"},
     {TRAIT_MAIN, "w", "write_level=counts"},

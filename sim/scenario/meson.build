@@ -100,6 +100,7 @@ sources = [
   'key_order.c',
   'machine.c',
   'model_traits.c',
+  'skew_bound.c',
   'places/cables.c',
   'places/placement.c',
   'places/places.c',

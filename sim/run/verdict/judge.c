@@ -28,6 +28,7 @@
 #include "sim/run/verdict/step_harm.h"
 #include "sim/run/words/phrase.h"
 #include "sim/run/words/product_gaps.h"
+#include "sim/scenario/skew_bound.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -323,7 +324,8 @@ static void judge_claim(struct run *run, const struct check *check, uint32_t own
     } else if (result.verdict == VERDICT_INCONCLUSIVE && !has_forgotten && !has_given_up(check, &result)) {
         why = result.detail;
     } else if (is_violated) {
-        why = claims_find_excuse(run, check, system, &result);
+        why = skew_bound_find_excuse(run->cluster, system, check->name, result.at);
+        why = why != NULL ? why : claims_find_excuse(run, check, system, &result);
     }
     if (why != NULL) {
         add_unchecked(run, check->name, system, why)->is_excused = is_violated;

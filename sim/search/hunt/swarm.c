@@ -10,6 +10,7 @@
 #include "sim/run/verdict/claimed.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/guess.h"
+#include "sim/scenario/skew_bound.h"
 #include "sim/search/hunt/bounded/bounded_faults.h"
 #include "sim/search/hunt/swarm_internal.h"
 
@@ -332,6 +333,11 @@ static struct scenario *attempt(struct swarm *swarm, struct text *errors) {
         draw_fault_schedule(swarm, draft, given);
         swarm_add_expectations(swarm, draft, given);
         scenario = read_drawn(swarm, false, errors);
+        const bool obeys_claims = scenario != NULL && options->model != NULL && options->boundary == NULL;
+        if (obeys_claims && skew_bound_drop_checks(scenario, cJSON_GetObjectItemCaseSensitive(swarm->root, "expect"))) {
+            scenario_free(scenario);
+            scenario = read_drawn(swarm, false, errors);
+        }
     }
     scenario_free(draft);
     cJSON_Delete(given);
