@@ -63,3 +63,15 @@ void feed_bug_count_author(const struct node *node, const struct feed *feed, uin
 bool feed_bug_replies_before_queue(const struct node *node) {
     return feed_has_bug(node, FEED_BUG_UNSURE);
 }
+
+/* cap-by-arrival: a list keeps the entries that arrived last, however old their posts are. */
+bool feed_bug_caps_by_arrival(const struct node *node) {
+    return feed_has_bug(node, FEED_BUG_CAP);
+}
+
+/* short-ids: a post's number has only 32 bits for nanoseconds, so later posts get lower numbers. */
+void feed_bug_wrap_time(const struct node *node, sim_time *at) {
+    if (feed_has_bug(node, FEED_BUG_SHORT_IDS)) {
+        *at %= INT64_C(1) << 32;
+    }
+}

@@ -10,7 +10,16 @@
 struct feed;
 struct feed_task;
 
-enum feed_bug { FEED_BUG_NONE, FEED_BUG_F01, FEED_BUG_F02, FEED_BUG_EARLY, FEED_BUG_COUNTS, FEED_BUG_UNSURE };
+enum feed_bug {
+    FEED_BUG_NONE,
+    FEED_BUG_F01,
+    FEED_BUG_F02,
+    FEED_BUG_EARLY,
+    FEED_BUG_COUNTS,
+    FEED_BUG_UNSURE,
+    FEED_BUG_CAP,
+    FEED_BUG_SHORT_IDS
+};
 
 bool feed_has_bug(const struct node *node, enum feed_bug bug);
 
@@ -23,5 +32,7 @@ void feed_bug_acknowledge_early(struct node *node, struct feed *feed, uint32_t p
 void feed_bug_skip_acknowledgement(const struct node *node, bool *is_due);
 void feed_bug_count_author(const struct node *node, const struct feed *feed, uint64_t author, bool *is_pushed);
 bool feed_bug_replies_before_queue(const struct node *node);
+bool feed_bug_caps_by_arrival(const struct node *node);
+void feed_bug_wrap_time(const struct node *node, sim_time *at);
 
 #endif

@@ -116,7 +116,7 @@ static void begin(struct node *node, struct feed *feed, const struct operation_p
         if (feed->jobs++ == 0) {
             extend_later(node);
         }
-        feed_measure(node, FEED_WAIT, node_wall(node) - feed_number_time(&feed->numbers, received->value));
+        feed_measure(node, FEED_WAIT, feed_age(node, received->value));
         if (feed->jobs == feed_params(node)->workers) {
             node_hit_limit(node, "workers", "the fan-out", feed_params(node)->workers, 0, node_self(node));
         }
@@ -176,7 +176,7 @@ void feed_job_pushed(struct node *node, struct feed *feed, struct feed_task *tas
     assert(task->job->reached == task->job->readers); /* every follower has the post */
     assert(feed->jobs > 0);
     feed_measure_work(node, FEED_WRITES, (int64_t)task->job->readers);
-    feed_measure(node, FEED_LAST, node_wall(node) - feed_number_time(&feed->numbers, received.value));
+    feed_measure(node, FEED_LAST, feed_age(node, received.value));
     node_probe(node, PROBE_SETTLED, FEED_DELIVERY, (uint64_t)received.value, 0);
     node_probe(node, PROBE_SETTLED, FEED_LAST, (uint64_t)received.value, 0);
     feed_task_end(node, feed, task, (struct reply){0});

@@ -19,6 +19,10 @@ void feed_measure(struct node *node, uint32_t metric, int64_t value) {
     node_probe(node, PROBE_MEASURE, metric, (uint64_t)(value > 0 ? value : 0), 0);
 }
 
+sim_time feed_age(const struct node *node, int64_t post) {
+    return node_read_stopwatch(node, (uint64_t)post);
+}
+
 void feed_measure_work(struct node *node, uint32_t metric, int64_t value) {
     feed_measure(node, metric, value);
     feed_measure(node, FEED_WORK, value);
@@ -93,11 +97,15 @@ void feed_go_on(struct node *node, struct feed *feed, struct feed_task *task) {
     }
 }
 
-/* Whether the users in the request exist, and a retracted post belongs to the user who retracts it. */
+/* Whether the users in the request exist, its time fits into a number, and a retracted post belongs to the user who
+ * retracts it. */
 static bool is_sound(const struct feed *feed, const struct request *request) {
     bool is_about_two = request->kind == OP_FOLLOW || request->kind == OP_UNFOLLOW;
+    if ((is_about_two || request->kind == OP_POST) && request->clock > FEED_LONGEST_RUN) {
+        return false;
+    }
     return feed_is_user(feed, request->key) && (!is_about_two || feed_is_user(feed, (uint64_t)request->value)) &&
-           (request->kind != OP_RETRACT || (feed_number_time(&feed->numbers, request->expected) >= 0 &&
+           (request->kind != OP_RETRACT || (feed_number_is_of_run(&feed->numbers, request->expected) &&
                                             feed_number_user(&feed->numbers, request->expected) == request->key));
 }
 
@@ -269,4 +277,5 @@ const struct model feed_model = {
     .layouts = layouts,
     .uses = uses,
     .traits = traits,
+    .longest_run = FEED_LONGEST_RUN,
 };

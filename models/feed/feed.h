@@ -60,14 +60,15 @@ struct feed_numbers {
     uint32_t old_posts;           /* per user; they have the lowest numbers */
 };
 
+#define FEED_LONGEST_RUN (SIM_SECOND * 3600 * 156) /* numbers have no room for a later time */
+
 void feed_numbers_init(struct feed_numbers *numbers, uint32_t users);
 int64_t feed_number(const struct feed_numbers *numbers, sim_time at, uint64_t user, uint64_t low);
 int64_t feed_old_number(const struct feed_numbers *numbers, uint64_t user, uint32_t index);
 int64_t feed_old_post(const struct feed_numbers *numbers, int64_t number); /* its value; 0: it is not an old post */
 uint64_t feed_number_user(const struct feed_numbers *numbers, int64_t number);
-bool feed_number_is_odd(int64_t number); /* tests the lowest of the low bits */
-/* Returns the time that a number encodes. To avoid bias, it returns the middle of the possible range. */
-sim_time feed_number_time(const struct feed_numbers *numbers, int64_t number);
+bool feed_number_is_odd(int64_t number);                                        /* tests the lowest of the low bits */
+bool feed_number_is_of_run(const struct feed_numbers *numbers, int64_t number); /* false: an old post, or a list */
 uint64_t feed_key(enum feed_list list, uint64_t user);
 
 /* ---- Requests in progress ---- */
@@ -130,6 +131,8 @@ struct feed {
 const struct feed_params *feed_params(const struct node *node);
 void feed_measure(struct node *node, uint32_t metric, int64_t value);
 void feed_measure_work(struct node *node, uint32_t metric, int64_t value); /* writes and reads */
+/* The true time since a post was written; 0 for an old post. It is only for metrics and pictures. */
+sim_time feed_age(const struct node *node, int64_t post);
 
 /* Called when everything that the task waited for has arrived. */
 void feed_go_on(struct node *node, struct feed *feed, struct feed_task *task);
@@ -186,6 +189,8 @@ void feed_load_go_on(struct node *node, struct feed *feed, struct feed_task *tas
  * numbers below `load->below` (merge.c). */
 uint32_t feed_newest(struct node *node, struct feed *feed, const struct feed_task *load, int64_t *numbers,
                      uint32_t most);
+/* Finds the `most` newest posts of one list, newest first, and each once. */
+uint32_t feed_newest_of_list(struct node *node, struct feed *feed, int64_t list, int64_t *numbers, uint32_t most);
 
 /* ---- Pages in the cache, if there is one (page.c) ---- */
 
@@ -247,5 +252,6 @@ void feed_tell_push(const struct node *node, const struct feed *feed, const stru
 void feed_tell_acknowledgement(const struct node *node, int64_t received);
 void feed_mark_page(const struct node *node, const struct feed *feed, const struct feed_task *load,
                     const struct operation_part *posts, uint32_t count);
+void feed_mark_unread(const struct node *node, const struct feed_task *load); /* a list may have newer posts */
 
 #endif

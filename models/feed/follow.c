@@ -40,7 +40,8 @@ void feed_follow_read_posts(struct node *node, struct feed *feed, struct feed_ta
 bool feed_follow_fill(struct node *node, struct feed *feed, struct feed_task *task) {
     int64_t numbers[PARTS_MOST];
     struct operation_part appends[PARTS_MOST];
-    size_t count = node_list(node, task->reads[0].value, numbers, (size_t)feed_params(node)->backfill);
+    size_t count =
+        feed_newest_of_list(node, feed, task->reads[0].value, numbers, (uint32_t)feed_params(node)->backfill);
     for (size_t i = 0; i < count; i++) {
         appends[i] = (struct operation_part){
             .kind = OP_APPEND, .key = feed_key(FEED_LIST_TIMELINE, task->request.key), .value = numbers[count - 1 - i]};

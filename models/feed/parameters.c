@@ -15,8 +15,8 @@ static const char *const acknowledge_meanings[] = {
     "acknowledges all received posts together, before receiving more; suits logs",
     "acknowledges each post once it is pushed, so that none waits behind a celebrity's post; suits queues", NULL};
 
-static const char *const bug_choices[] = {"none",       "F01",        "F02", "early-acknowledgement",
-                                          "two-counts", "unsure-job", NULL};
+static const char *const bug_choices[] = {
+    "none", "F01", "F02", "early-acknowledgement", "two-counts", "unsure-job", "cap-by-arrival", "short-ids", NULL};
 static const char *const bug_meanings[] = {
     "no bug",
     "a new follower first gets older posts, and counts as a follower a little later: a post in between is missing",
@@ -24,6 +24,8 @@ static const char *const bug_meanings[] = {
     "a node acknowledges a post before it is pushed: if the node crashes, the other followers never get it",
     "only the push counts authors as their own followers: at the threshold, a post is neither pushed nor fetched",
     "the author gets a reply before the queue has the post, which may then never be pushed",
+    "the cap keeps the entries that arrived last, so the older posts of new followees push out the newest posts",
+    "the time in a post's id overflows every 4.3 s, so new posts sort below old ones",
     NULL};
 
 const struct parameter feed_parameters[] = {
@@ -33,7 +35,7 @@ const struct parameter feed_parameters[] = {
                           "With hybrid: users with at least this many followers at the start of the run are "
                           "celebrities, whose posts are not pushed."),
     SPACELIKE_PARAM_COUNT(struct feed_params, cap, "800", 64, 100000,
-                          "Number of newest entries in a timeline or an author's list that a page can show."),
+                          "Number of newest posts in a timeline or an author's list that a page can show."),
     SPACELIKE_PARAM_COUNT(struct feed_params, batch, "64", 1, PARTS_MOST,
                           "Timelines on the same node that get a post in one batch."),
     SPACELIKE_PARAM_COUNT(struct feed_params, window, "16", 1, 10000, "Batches of a post in flight at the same time."),
@@ -76,7 +78,8 @@ const struct claim feed_claims[] = {
     {"timelines", "*",
      "backfill is below 64, or cap is below 800; or follow_limit is set; or a store loses writes, or the queue loses "
      "messages; or the queue is a "
-     "log, and acknowledge is each; or a page needs older posts than the backfill or the cap allows"},
+     "log, and acknowledge is each; or a page needs older posts than the backfill or the cap allows; or a clock "
+     "fault hits clients, because their clocks order posts and follows"},
     {"majority-serves", "*", "a system that it uses is down or overloaded"},
     {NULL, NULL, NULL},
 };

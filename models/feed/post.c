@@ -11,9 +11,11 @@
 enum step { BEGIN, CLAIMED, LOOKED, LISTED, SENT };
 enum { STEP_POST, STEP_LIST, STEP_TIMELINE, STEP_JOB };
 
-static int64_t number_of(const struct feed *feed, const struct request *post) {
+static int64_t number_of(const struct node *node, const struct feed *feed, const struct request *post) {
     uint64_t low = probe_hash(probe_hash(0, post->session), post->sequence);
-    return feed_number(&feed->numbers, post->clock, post->key, low);
+    sim_time at = post->clock;
+    feed_bug_wrap_time(node, &at);
+    return feed_number(&feed->numbers, at, post->key, low);
 }
 
 /* Writes only if the key is empty: a late duplicate of this request must not restore a post that was retracted
@@ -21,10 +23,11 @@ static int64_t number_of(const struct feed *feed, const struct request *post) {
 static void claim(struct node *node, struct feed *feed, struct feed_task *task) {
     struct request post = node_step(node, &task->request, STEP_POST);
     post.kind = feed->used[FEED_POSTS].has_sets ? OP_PUT : OP_CAS;
-    post.key = (uint64_t)number_of(feed, &task->request);
+    post.key = (uint64_t)number_of(node, feed, &task->request);
     post.value = task->request.value;
     post.value_bytes = task->request.value_bytes;
     assert(feed_number_user(&feed->numbers, (int64_t)post.key) == task->request.key); /* a number names its author */
+    node_start_stopwatch(node, post.key, &task->request);
     feed_ask_write(node, feed, task, FEED_POSTS, &post);
 }
 
@@ -33,7 +36,7 @@ static void append(struct node *node, struct feed *feed, struct feed_task *task,
     struct request append = node_step(node, &task->request, step);
     append.kind = OP_APPEND;
     append.key = key;
-    append.value = number_of(feed, &task->request);
+    append.value = number_of(node, feed, &task->request);
     append.value_bytes = sizeof append.value;
     feed_ask_write(node, feed, task, use, &append);
 }
@@ -52,14 +55,14 @@ static void send(struct node *node, struct feed *feed, struct feed_task *task) {
     struct request job = node_step(node, &task->request, STEP_JOB);
     job.kind = OP_SEND;
     job.key = FEED_QUEUE;
-    job.value = number_of(feed, &task->request);
+    job.value = number_of(node, feed, &task->request);
     job.value_bytes = sizeof job.value;
     feed_ask_write(node, feed, task, FEED_JOBS, &job);
 }
 
 static void finish_post(struct node *node, struct feed *feed, struct feed_task *task, enum reply_status status) {
     assert(status != REPLY_OK || task->step == SENT);
-    feed_task_end(node, feed, task, (struct reply){.status = status, .value = number_of(feed, &task->request)});
+    feed_task_end(node, feed, task, (struct reply){.status = status, .value = number_of(node, feed, &task->request)});
 }
 
 /* Called when the number is already taken. Returns true if an earlier attempt of this post took it, and false if
@@ -76,17 +79,17 @@ static bool is_pushed(const struct node *node, const struct feed *feed, uint64_t
     return is_for_timelines;
 }
 
-static void report_pending(struct node *node, const struct feed *feed, int64_t post) {
+static void report_pending(struct node *node, int64_t post) {
     static const uint32_t metrics[] = {FEED_WAIT, FEED_DELIVERY, FEED_LAST};
-    const sim_time age = node_wall(node) - feed_number_time(&feed->numbers, post);
+    const sim_time age = feed_age(node, post);
     for (size_t i = 0; i < sizeof metrics / sizeof metrics[0]; i++) {
-        node_probe(node, PROBE_PENDING, metrics[i], (uint64_t)post, age > 0 ? (uint64_t)age : 0);
+        node_probe(node, PROBE_PENDING, metrics[i], (uint64_t)post, (uint64_t)age);
     }
 }
 
 void feed_post_go_on(struct node *node, struct feed *feed, struct feed_task *task) {
     if (task->has_failed) {
-        feed_mark_post(node, feed, &task->request, number_of(feed, &task->request),
+        feed_mark_post(node, feed, &task->request, number_of(node, feed, &task->request),
                        task->step == SENT ? FEED_NOT_QUEUED : FEED_NOT_STORED);
         finish_post(node, feed, task, REPLY_UNKNOWN);
         return;
@@ -94,14 +97,14 @@ void feed_post_go_on(struct node *node, struct feed *feed, struct feed_task *tas
     switch ((enum step)task->step) {
     case BEGIN:
         task->step = CLAIMED;
-        node_probe(node, PROBE_REACH, (uint64_t)number_of(feed, &task->request), 0, 0);
+        node_probe(node, PROBE_REACH, (uint64_t)number_of(node, feed, &task->request), 0, 0);
         claim(node, feed, task);
         break;
     case CLAIMED:
         if (task->result == 0) {
             node_reached(node, "a retry finds the number of its post taken");
             task->step = LOOKED;
-            feed_read_add(node, feed, task, FEED_POSTS, (uint64_t)number_of(feed, &task->request));
+            feed_read_add(node, feed, task, FEED_POSTS, (uint64_t)number_of(node, feed, &task->request));
             feed_ask_reads(node, feed, task);
             break;
         }
@@ -120,9 +123,9 @@ void feed_post_go_on(struct node *node, struct feed *feed, struct feed_task *tas
         task->step = SENT;
         if (!is_pushed(node, feed, task->request.key)) {
             feed_measure_work(node, FEED_WRITES, 0);
-            feed_mark_post(node, feed, &task->request, number_of(feed, &task->request), FEED_FETCHED);
+            feed_mark_post(node, feed, &task->request, number_of(node, feed, &task->request), FEED_FETCHED);
         } else {
-            feed_mark_post(node, feed, &task->request, number_of(feed, &task->request), FEED_QUEUED);
+            feed_mark_post(node, feed, &task->request, number_of(node, feed, &task->request), FEED_QUEUED);
             send(node, feed, task);
             if (!feed_bug_replies_before_queue(node)) {
                 break; /* the reply waits for the queue, or a confirmed post might never be pushed */
@@ -131,7 +134,7 @@ void feed_post_go_on(struct node *node, struct feed *feed, struct feed_task *tas
         finish_post(node, feed, task, REPLY_OK);
         break;
     default:
-        report_pending(node, feed, number_of(feed, &task->request));
+        report_pending(node, number_of(node, feed, &task->request));
         finish_post(node, feed, task, REPLY_OK);
     }
 }

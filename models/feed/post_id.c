@@ -1,5 +1,5 @@
 /* Post numbers in the style of Snowflake (Twitter, 2010). Like Instagram's ids, they contain the author (Instagram
- * Engineering, Sharding & IDs, 2012). 33 bits hold the time in units of 65,536 ns, which is enough for six days. The
+ * Engineering, Sharding & IDs, 2012). 33 bits hold the time in units of 65,536 ns, which is enough for 156 hours. The
  * other 30 bits hold the user, as much of the time within the unit as fits, and a few bits that distinguish
  * simultaneous actions of the user. From 2^27 users on, these take one or two bits more, and the unit grows alike. */
 #include "models/feed/feed.h"
@@ -26,6 +26,7 @@ static uint32_t fraction_bits(const struct feed_numbers *numbers) {
 
 /* Units are numbered from 1, so that no post's number equals the key of a list. Old posts have the first units. */
 int64_t feed_number(const struct feed_numbers *numbers, sim_time at, uint64_t user, uint64_t low) {
+    assert(at <= FEED_LONGEST_RUN);
     uint64_t time = at > 0 ? (uint64_t)at : 0, unit = 1 + numbers->old_posts + (time >> unit_bits(numbers));
     uint32_t fraction = fraction_bits(numbers), low_bits = numbers->own_bits - numbers->user_bits - fraction;
     uint64_t within = (time & ((1u << unit_bits(numbers)) - 1)) >> (unit_bits(numbers) - fraction);
@@ -50,11 +51,8 @@ bool feed_number_is_odd(int64_t number) {
     return (number & 1) != 0;
 }
 
-sim_time feed_number_time(const struct feed_numbers *numbers, int64_t number) {
-    uint32_t fraction = fraction_bits(numbers), low_bits = numbers->own_bits - numbers->user_bits - fraction;
-    sim_time unit = ((number >> numbers->own_bits) - 1 - numbers->old_posts) * (1 << unit_bits(numbers)),
-             step = 1 << (unit_bits(numbers) - fraction);
-    return unit + (number >> low_bits & ((1 << fraction) - 1)) * step + step / 2;
+bool feed_number_is_of_run(const struct feed_numbers *numbers, int64_t number) {
+    return number >> numbers->own_bits > (int64_t)numbers->old_posts;
 }
 
 /* The list takes three bits in the middle of the user's. */

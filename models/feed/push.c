@@ -130,7 +130,7 @@ void feed_push_on(struct node *node, struct feed *feed, struct feed_task *task) 
 
 static void report_progress(struct node *node, const struct feed *feed, struct feed_job *job, uint32_t count) {
     job->reached += count;
-    feed_measure(node, FEED_DELIVERY, node_wall(node) - feed_number_time(&feed->numbers, job->received.value));
+    feed_measure(node, FEED_DELIVERY, feed_age(node, job->received.value));
     if (job->reached * PROBES / job->readers > job->told) {
         job->told = job->reached * PROBES / job->readers;
         node_probe(node, PROBE_REACH, (uint64_t)job->received.value, job->reached, job->readers);

@@ -101,6 +101,31 @@ void feed_mark_push(const struct node *node, const struct feed *feed, const stru
     to->mark(to, &spread);
 }
 
+/* The posts that are over a millisecond newer than the one above them, as bits. */
+static uint64_t find_misplaced(const struct node *node, const struct operation_part *posts, uint32_t count) {
+    uint64_t misplaced = 0;
+    for (uint32_t i = 1; i < count; i++) {
+        const sim_time age = feed_age(node, posts[i].expected), above = feed_age(node, posts[i - 1].expected);
+        misplaced |= (uint64_t)(age > 0 && age + SIM_MILLISECOND < above) << i;
+    }
+    return misplaced;
+}
+
+void feed_mark_unread(const struct node *node, const struct feed_task *load) {
+    struct inspector *to = node_stage(node);
+    if (to == NULL) {
+        return;
+    }
+    char text[48];
+    snprintf(text, sizeof text, "page of user %" PRIu64, load->request.key);
+    to->mark(to, &(struct stage_mark){.kind = STAGE_MERGE,
+                                      .text = text,
+                                      .note = "leaves out a list's early arrivals",
+                                      .failed = 1,
+                                      .is_hollow = true,
+                                      .request = &load->request});
+}
+
 void feed_mark_page(const struct node *node, const struct feed *feed, const struct feed_task *load,
                     const struct operation_part *posts, uint32_t count) {
     struct inspector *to = node_stage(node);
@@ -129,11 +154,15 @@ void feed_mark_page(const struct node *node, const struct feed *feed, const stru
         merge.members |= (uint64_t)(!has_timeline || !feed_is_pushed(node, feed, posts[i].key, load->request.key)) << i;
         merge.failed |= (uint64_t)(i > 0 && posts[i].value == posts[i - 1].value) << i;
     }
+    const uint64_t misplaced = posts != NULL ? find_misplaced(node, posts, count) : 0;
     if (load->has_failed) {
         merge.failed = 1;
         merge.note = "failed: a store did not reply";
     } else if (merge.failed != 0) {
         merge.note = "shows the same post twice";
+    } else if (misplaced != 0) {
+        merge.failed = misplaced;
+        merge.note = "has a post below an older one";
     } else if (lists == 0) {
         merge.title = "cached page";
     }
@@ -142,11 +171,8 @@ void feed_mark_page(const struct node *node, const struct feed *feed, const stru
 
 void feed_tell_push(const struct node *node, const struct feed *feed, const struct feed_job *job) {
     const int64_t post = job->received.value;
-    const struct deed deed = {.kind = DEED_STEP,
-                              .item = (uint64_t)post,
-                              .is_key = true,
-                              .count = job->readers,
-                              .time = node_wall(node) - feed_number_time(&feed->numbers, post)};
+    const struct deed deed = {
+        .kind = DEED_STEP, .item = (uint64_t)post, .is_key = true, .count = job->readers, .time = feed_age(node, post)};
     const uint64_t author = feed_number_user(&feed->numbers, post);
     const char *noun = job->readers == 1 ? "follower" : "followers";
     if (job->reached == 0 && job->readers > 0 && node_follow(node, deed.item, &(struct request){0}, job->readers)) {

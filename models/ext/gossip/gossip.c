@@ -57,6 +57,7 @@ static void on_request(struct node *node, void *state, const struct request *req
         /* A write always replaces this node's current value, even if clock skew gave that value a later timestamp. */
         update.stamp = entry->update.stamp + 1;
     }
+    node_start_stopwatch(node, gossip_update_id(&update), NULL);
     gossip_take(node, gossip, &update);
     assert(gossip_find(gossip, request->key)->update.value == request->value); /* a node reads its own writes */
     node_reply_after(node, gossip->ticket, request, (struct reply){.status = REPLY_OK, .value = request->value});

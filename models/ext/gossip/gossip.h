@@ -90,6 +90,7 @@ void gossip_on_feedback(struct node *node, struct gossip *gossip, const struct m
 
 /* store.c */
 struct gossip_entry *gossip_find(const struct gossip *gossip, uint64_t key); /* NULL: the key is unknown */
+uint64_t gossip_update_id(const struct gossip_update *update);               /* of its stopwatch */
 bool gossip_is_newer(const struct gossip_update *a, const struct gossip_update *b);
 /* Stores the update if it is newer than the known one; otherwise, returns false. */
 bool gossip_take(struct node *node, struct gossip *gossip, const struct gossip_update *update);

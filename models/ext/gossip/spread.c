@@ -120,7 +120,8 @@ static void measure(struct node *node, const struct gossip_update *update, bool 
         return;
     }
     node_probe(node, PROBE_MEASURE, GOSSIP_METRIC_ROUNDS, gossip_round(node) - update->birth_round, 0);
-    node_probe(node, PROBE_MEASURE, GOSSIP_METRIC_DELAY, (uint64_t)(node_wall(node) - update->stamp), 0);
+    node_probe(node, PROBE_MEASURE, GOSSIP_METRIC_DELAY, (uint64_t)node_read_stopwatch(node, gossip_update_id(update)),
+               0);
 }
 
 /* Compares with the state at the start of the round: if two nodes bring the same news in one round, neither call was

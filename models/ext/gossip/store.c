@@ -32,6 +32,10 @@ struct gossip_entry *gossip_find(const struct gossip *gossip, uint64_t key) {
     return entry->is_used ? entry : NULL;
 }
 
+uint64_t gossip_update_id(const struct gossip_update *update) {
+    return probe_hash(probe_hash(probe_hash(0, update->key), (uint64_t)update->stamp), update->origin);
+}
+
 bool gossip_is_newer(const struct gossip_update *a, const struct gossip_update *b) {
     return a->stamp > b->stamp || (a->stamp == b->stamp && a->origin > b->origin);
 }

@@ -67,11 +67,9 @@ static void unpack_events(struct node *node, struct outbox *outbox, int64_t rece
 
 /* An event that is already in the inbox changes nothing. */
 static void measure(struct node *node, int64_t event, bool is_new) {
-    sim_time at;
-    outbox_content(node, event, &at);
     outbox_measure(node, OUTBOX_METRIC_KNOWN, !is_new);
     if (is_new) {
-        outbox_measure(node, OUTBOX_METRIC_DELIVERY, node_wall(node) - at);
+        outbox_measure(node, OUTBOX_METRIC_DELIVERY, outbox_age(node, event));
     }
 }
 

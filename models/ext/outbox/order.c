@@ -6,7 +6,19 @@
 
 enum step { NUMBER, WRITE, SEND };
 
+/* All events of an order share a stopwatch. */
+static uint64_t stopwatch_of(uint64_t key, int64_t value, sim_time at) {
+    return probe_hash(probe_hash(probe_hash(0, key), (uint64_t)value), (uint64_t)at);
+}
+
+sim_time outbox_age(const struct node *node, int64_t event) {
+    sim_time at;
+    const struct operation_part content = outbox_content(node, event, &at);
+    return node_read_stopwatch(node, stopwatch_of(content.key, content.value, at));
+}
+
 int64_t outbox_event(struct node *node, const struct request *order, int64_t id) {
+    node_start_stopwatch(node, stopwatch_of(order->key, order->value, order->clock), order);
     const struct operation_part parts[] = {
         {.kind = OP_ORDER, .key = order->key, .value = order->value, .expected = id},
         {.kind = OP_REQUEST, .value = order->clock},

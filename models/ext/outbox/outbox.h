@@ -106,7 +106,8 @@ int64_t outbox_event(struct node *node, const struct request *order, int64_t id)
 /* Returns the order in an event, with the event's id in `expected`. Sets `*at` to the time of the order, on the
  * client's clock. */
 struct operation_part outbox_content(const struct node *node, int64_t event, sim_time *at);
-struct request outbox_message(int64_t event); /* builds the request that sends the event to the queue */
+sim_time outbox_age(const struct node *node, int64_t event); /* the true time since its order; only to measure */
+struct request outbox_message(int64_t event);                /* builds the request that sends the event to the queue */
 void outbox_begin(struct node *node, struct outbox *outbox, const struct request *request);
 void outbox_on_order(struct node *node, struct outbox *outbox, struct outbox_order *order, const struct reply *reply);
 

@@ -90,6 +90,7 @@ static bool accuse(const struct feed_truth *truth, const struct page_of *page, c
 
 /* Looks for errors that no order of events explains. */
 static bool is_sound(const struct feed_truth *truth, const struct page_of *page, struct check_result *result) {
+    sim_time older_by = SIM_NEVER; /* a post that is invoked later is newer than one of those above */
     for (uint32_t i = 0; i < page->count; i++) {
         const struct operation_part *part = &page->parts[i];
         const struct feed_post *post = feed_history_find_post(&truth->feed, part->value);
@@ -102,9 +103,12 @@ static bool is_sound(const struct feed_truth *truth, const struct page_of *page,
                 return accuse(truth, page, part, "on it twice", result);
             }
         }
-        if (i > 0 && part->expected > page->parts[i - 1].expected) {
+        const bool is_newer = post != NULL && post->posted->invoked > older_by;
+        if (is_newer || (i > 0 && part->expected > page->parts[i - 1].expected)) {
             return accuse(truth, page, part, "below an older one", result);
         }
+        const sim_time own = feed_history_older_by(&truth->feed, part->value);
+        older_by = own < older_by ? own : older_by;
     }
     return true;
 }
@@ -184,14 +188,14 @@ static void tell_missing(const struct feed_truth *truth, const struct page_of *p
 }
 
 /* Whether the page lacks a post of that author that is not on its way. */
-static bool lacks_one_of(const struct feed_truth *truth, const struct page_of *page, uint64_t author, int64_t oldest,
-                         struct check_result *result) {
+static bool lacks_one_of(const struct feed_truth *truth, const struct page_of *page, uint64_t author,
+                         struct page_end end, struct check_result *result) {
     uint32_t count;
     bool lacks = false;
     const struct feed_post *posts = feed_history_posts_of(&truth->feed, author, &count);
     for (uint32_t i = 0; i < count; i++) {
         const struct operation *posted = posts[i].posted;
-        if (is_there(truth, &posts[i]) != SURELY || posted->result <= oldest || is_on(page, posted->value)) {
+        if (is_there(truth, &posts[i]) != SURELY || !page_end_admits(end, posted) || is_on(page, posted->value)) {
             continue;
         }
         const enum post_delay delay = late_posts_delay(truth->question, posted, truth->settled, truth->quiet_since);
@@ -213,12 +217,12 @@ static bool lacks_one_of(const struct feed_truth *truth, const struct page_of *p
 /* Whether the page has all posts that the user should see, down to the oldest post of a full page. */
 static bool is_complete(const struct feed_truth *truth, const struct page_of *page, struct check_result *result) {
     uint64_t user = page->load->key;
-    bool is_full = page->count >= (uint32_t)page->load->value, lacks = false;
-    int64_t oldest = is_full ? page->parts[page->count - 1].expected : INT64_MIN;
+    bool lacks = false;
+    const struct page_end end = feed_history_page_end(&truth->feed, page->load, page->parts, page->count);
     uint32_t count;
     uint64_t *authors = feed_history_authors_of(&truth->feed, user, &count);
     for (uint32_t i = 0; i < count; i++) {
-        if (follows(truth, user, authors[i]) == SURELY && lacks_one_of(truth, page, authors[i], oldest, result)) {
+        if (follows(truth, user, authors[i]) == SURELY && lacks_one_of(truth, page, authors[i], end, result)) {
             lacks = true;
         }
     }

@@ -3,6 +3,7 @@
 #include "sim/base/compare.h"
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
+#include "sim/inputs/graph.h"
 
 #include <stdlib.h>
 
@@ -113,6 +114,29 @@ void feed_history_free(struct feed_history *feed) {
 
 const struct feed_post *feed_history_find_post(const struct feed_history *feed, int64_t value) {
     return find_post(feed, value);
+}
+
+sim_time feed_history_older_by(const struct feed_history *feed, int64_t value) {
+    constexpr sim_time resolution = SIM_MILLISECOND; /* of Snowflake's ids */
+    const struct feed_post *post = find_post(feed, value);
+    if (post == NULL) {
+        return graph_old_author(feed->graph, value) != 0 ? -1 : SIM_NEVER;
+    }
+    return post->posted->outcome == OUTCOME_OK ? post->posted->completed + resolution : SIM_NEVER;
+}
+
+struct page_end feed_history_page_end(const struct feed_history *feed, const struct operation *load,
+                                      const struct operation_part *parts, uint32_t count) {
+    if (count < load->value) {
+        return (struct page_end){.number = INT64_MIN, .time = -1};
+    }
+    struct page_end end = {.number = INT64_MAX, .time = SIM_NEVER};
+    for (uint32_t i = 0; i < count; i++) {
+        const sim_time time = feed_history_older_by(feed, parts[i].value);
+        end.number = parts[i].expected < end.number ? parts[i].expected : end.number;
+        end.time = time < end.time ? time : end.time;
+    }
+    return end;
 }
 
 const struct feed_post *feed_history_posts_of(const struct feed_history *feed, uint64_t author, uint32_t *count) {

@@ -34,10 +34,27 @@ struct feed_history feed_history_make(const struct history *history, const struc
 void feed_history_free(struct feed_history *feed);
 
 const struct feed_post *feed_history_find_post(const struct feed_history *feed, int64_t value); /* NULL: none */
+/* A post that a client invokes after this time is certainly newer than the post `value`, whatever their numbers say.
+ * Feeds sort only roughly, so it is a little after the acknowledgement. SIM_NEVER: there was none. */
+sim_time feed_history_older_by(const struct feed_history *feed, int64_t value);
 const struct feed_post *feed_history_posts_of(const struct feed_history *feed, uint64_t author, uint32_t *count);
 const struct operation *const *feed_history_changes_of(const struct feed_history *feed, uint64_t user, uint64_t author,
                                                        uint32_t *count);
 bool feed_history_follows_at_first(const struct feed_history *feed, uint64_t user, uint64_t author);
+
+/* Where a page ends: at its oldest post if it is full, and otherwise before all posts. */
+struct page_end {
+    int64_t number; /* the lowest that the model has given to a post of the page */
+    sim_time time;  /* the earliest feed_history_older_by among them */
+};
+
+struct page_end feed_history_page_end(const struct feed_history *feed, const struct operation *load,
+                                      const struct operation_part *parts, uint32_t count);
+
+/* Whether a post is new enough for the page. The model's numbers may add posts, but never excuse one. */
+static inline bool page_end_admits(struct page_end end, const struct operation *posted) {
+    return posted->invoked > end.time || posted->result > end.number;
+}
 
 /* The user, and all authors that the user ever follows or unfollows, each once. free() the result. */
 uint64_t *feed_history_authors_of(const struct feed_history *feed, uint64_t user, uint32_t *count);

@@ -106,19 +106,23 @@ static uint32_t count_begun_by(const struct feed_post *posts, uint32_t count, si
     return low;
 }
 
-/* Only posts with numbers above `floor` can belong on the page. */
-static void take_author(const struct judge *judge, struct judged_page *page, uint64_t author, int64_t floor) {
+/* Whether this post, or an earlier one of its author, may be new enough for the page. */
+static bool may_reach(const struct feed_post *post, struct page_end end) {
+    return post->greatest > end.number || post->posted->invoked > end.time;
+}
+
+static void take_author(const struct judge *judge, struct judged_page *page, uint64_t author, struct page_end end) {
     const struct operation *load = page->load;
     uint32_t count;
     const struct feed_post *posts = feed_history_posts_of(&judge->feed, author, &count);
     count = count_begun_by(posts, count, load->invoked);
-    if (count == 0 || posts[count - 1].greatest <= floor || !is_surely(&judge->feed, load, author, OP_FOLLOW)) {
+    if (count == 0 || !may_reach(&posts[count - 1], end) || !is_surely(&judge->feed, load, author, OP_FOLLOW)) {
         return;
     }
-    for (; count > 0 && posts[count - 1].greatest > floor; count--) {
+    for (; count > 0 && may_reach(&posts[count - 1], end); count--) {
         const struct feed_post *post = &posts[count - 1];
         const bool may_be_gone = post->retraction != NULL && post->retraction->invoked <= load->completed;
-        if (ends_before(post->posted, load) && post->posted->result > floor && !may_be_gone) {
+        if (ends_before(post->posted, load) && page_end_admits(end, post->posted) && !may_be_gone) {
             take_belonging(judge, page, post);
         }
     }
@@ -127,16 +131,13 @@ static void take_author(const struct judge *judge, struct judged_page *page, uin
 static void judge_page(const struct judge *judge, struct judged_page *page) {
     uint32_t count, author_count;
     const struct operation_part *parts = cluster_parts(judge->cluster, page->load->result, &count);
-    int64_t floor = count < page->load->value ? INT64_MIN : INT64_MAX;
+    const struct page_end end = feed_history_page_end(&judge->feed, page->load, parts, count);
     for (uint32_t i = 0; i < count; i++) {
         take_shown(judge, page, parts[i].value);
-        if (parts[i].expected < floor) {
-            floor = parts[i].expected;
-        }
     }
     uint64_t *authors = feed_history_authors_of(&judge->feed, page->load->key, &author_count);
     for (uint32_t i = 0; i < author_count; i++) {
-        take_author(judge, page, authors[i], floor);
+        take_author(judge, page, authors[i], end);
     }
     free(authors);
 }

@@ -145,6 +145,7 @@ static double draw_arrivals(struct swarm *swarm, struct draw *draw, double clien
            waits_s = swarm->is_overloaded ? 0 : wait_for_losses_s(swarm);
     double served = 0.3 / (waits_s > takes_s ? waits_s : takes_s), most = served < 120 ? served : 120;
     most *= swarm->profile->stops_clients_early ? 4 : 1;
+    most *= cJSON_HasObjectItem(workload, "posters") ? 8 : 1; /* a burst of follows (draw_feed) */
     most = (model->operations & (1u << OP_ID | OPERATIONS_ON_KEYS)) == 1u << OP_ID ? 1000 : most;
     most = swarm_is_patient(swarm) && most > 20 ? 20 : most; /* these runs are ten times as long as others */
     double rate = swarm_log_uniform(draw, swarm->edge != NULL ? most / 2 : most / 4, most);
@@ -200,9 +201,10 @@ static cJSON *add_graph(const struct swarm *swarm, struct draw *draw, int64_t mo
 enum { MANY_USERS = 40, FEW_USERS = 4 };
 
 /* All pages are judged. In some seeds, a few users write so many posts that lists grow longer than a page and a
- * backfill. */
+ * backfill. In others, one user follows so often that the backfills exceed the cap of a timeline. */
 static bool draw_feed(const struct swarm *swarm, cJSON *workload) {
     static const double usual[] = {0.4, 0.35, 0.1, 0.1, 0.05}, prolific[] = {0.25, 0.6, 0.07, 0.07, 0.01};
+    static const double restless[] = {0.1, 0.25, 0.55, 0.09, 0.01};
     static const char *const names[] = {"load", "post", "follow", "unfollow", "retract"};
     struct draw draw = swarm_topic(swarm, "users");
     if ((swarm->options->model->operations & 1u << OP_LOAD) == 0) {
@@ -210,8 +212,14 @@ static bool draw_feed(const struct swarm *swarm, cJSON *workload) {
     }
     struct draw posts = swarm_topic(swarm, "many posts");
     const bool is_prolific = swarm_chance(&posts, 0.15);
-    const double *shares = is_prolific ? prolific : usual;
-    cJSON *graph = add_graph(swarm, &draw, is_prolific ? FEW_USERS : MANY_USERS);
+    struct draw follows = swarm_topic(swarm, "many follows");
+    const bool is_restless = !is_prolific && swarm_chance(&follows, 0.1);
+    const double *shares = is_prolific ? prolific : is_restless ? restless : usual;
+    cJSON *graph = add_graph(swarm, &draw, is_prolific || is_restless ? FEW_USERS : MANY_USERS);
+    if (is_restless) {
+        cJSON_AddItemToObject(workload, "keys", cJSON_Parse("{\"uniform\": {\"count\": 1}}"));
+        cJSON_AddItemToObject(workload, "posters", cJSON_Parse("{\"uniform\": {\"count\": 3}}"));
+    }
     if (swarm_chance(&posts, 0.2)) { /* from before the run */
         cJSON_AddNumberToObject(graph, "posts", (double)draw_between(&posts, 1, 30));
     }

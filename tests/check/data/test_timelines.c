@@ -210,6 +210,16 @@ static bool accuse(const struct page *page, int64_t value, const char *what) {
     return true;
 }
 
+/* Whether one of the page's first `count` posts was acknowledged well before this one began. */
+static bool has_older(uint32_t system, const struct page *page, uint32_t count, const struct operation *post) {
+    bool has = false;
+    for (uint32_t i = 0; i < count; i++) {
+        const struct operation *shown = find_post(system, page->parts[i].value);
+        has = has || (shown->outcome == OUTCOME_OK && shown->completed + MS < post->invoked);
+    }
+    return has;
+}
+
 static bool has_impossible(uint32_t system, const struct page *page) {
     for (uint32_t i = 0; i < page->count; i++) {
         const struct operation *post = find_post(system, page->parts[i].value);
@@ -221,7 +231,7 @@ static bool has_impossible(uint32_t system, const struct page *page) {
                 return accuse(page, page->parts[i].value, "on it twice");
             }
         }
-        if (i > 0 && page->parts[i].expected > page->parts[i - 1].expected) {
+        if (has_older(system, page, i, post) || (i > 0 && page->parts[i].expected > page->parts[i - 1].expected)) {
             return accuse(page, page->parts[i].value, "below an older one");
         }
     }
@@ -251,7 +261,8 @@ static bool lacks_of(uint32_t system, const struct page *page, uint64_t author, 
             is_on = is_on || page->parts[k].value == post->value;
         }
         if (post->kind == OP_POST && post->workload == system && post->key == author && post->outcome == OUTCOME_OK &&
-            !is_on && post->result > oldest && is_there(post, settled) == YES) {
+            !is_on && (post->result > oldest || has_older(system, page, page->count, post)) &&
+            is_there(post, settled) == YES) {
             wanted_accuse(page->load->completed,
                           "%s follows %s, whose post %d of %s is missing from the page loaded at %s, although it must "
                           "have arrived",

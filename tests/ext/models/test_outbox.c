@@ -83,6 +83,13 @@ START_TEST(relays_share_no_outbox_that_notifies_them) {
 }
 END_TEST
 
+START_TEST(the_delivery_time_ignores_the_clocks) {
+    const char *skewed = "1, \"clock\": {\"offset\": [\"60s\"]}";
+    ck_assert_double_eq(measure("", skewed, "2s", HUNDRED_ORDERS, "outbox.delivery.time.max"),
+                        measure("", "1", "2s", HUNDRED_ORDERS, "outbox.delivery.time.max"));
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("outbox");
     TCase *relays = tcase_create("relays");
@@ -92,6 +99,7 @@ static Suite *make_suite(void) {
     tcase_add_test(relays, another_relay_sends_what_a_crashed_one_had_locked);
     tcase_add_test(relays, a_partitioned_row_waits_for_its_node);
     tcase_add_test(relays, relays_share_no_outbox_that_notifies_them);
+    tcase_add_test(relays, the_delivery_time_ignores_the_clocks);
     suite_add_tcase(suite, relays);
     return suite;
 }

@@ -205,7 +205,8 @@ static const struct early_bug {
                   {"quorum-Q02", "acknowledges client 1's write", .lead = IN_REQUEST},
                   {"quorum-Q04", "acknowledges client 1's write", .lead = IN_REQUEST},
                   {"feed-F01", "asks to follow", .lead = IN_REQUEST},
-                  {"feed-F02", "loads the page", .lead = IN_REQUEST}};
+                  {"feed-F02", "loads the page", .lead = IN_REQUEST},
+                  {"feed-short-ids", " posts", .lead = IN_REQUEST}};
 
 static void note_arrival(void *context, const struct message_notice *notice) {
     struct arrivals *it = context;

@@ -23,8 +23,26 @@ static void refuse_load(struct reader *reader, const cJSON *root, uint32_t index
     reader_leave(reader, mark);
 }
 
+static void check_length(struct reader *reader, const cJSON *root) {
+    const struct scenario *scenario = reader->scenario;
+    for (uint32_t i = 0; i < scenario->system_count && reader->source->problems.count == 0; i++) {
+        const struct model *model = scenario->systems[i].model;
+        if (model->longest_run > 0 && scenario->duration > model->longest_run) {
+            char found[48], most[48];
+            const size_t mark = reader_enter(reader, "duration");
+            reader_fail(
+                reader, json_get(root, "duration"),
+                "found %s; expected at most %s, because the ids of the model \"%s\" have no room for a later time",
+                units_write_duration(found, sizeof found, scenario->duration),
+                units_write_duration(most, sizeof most, model->longest_run), model->name);
+            reader_leave(reader, mark);
+        }
+    }
+}
+
 void load_limit_check(struct reader *reader, const cJSON *root) {
     const struct scenario *scenario = reader->scenario;
+    check_length(reader, root);
     if (reader->source->problems.count > 0 || scenario->script != NULL) { /* a script has no arrivals */
         return;
     }
