@@ -128,8 +128,7 @@ static bool stays_violated(const struct trial *trial) {
     return run_again(trial->run, &longer, &stays) == RERUN_RAN && stays;
 }
 
-/* Why a violation does not refute the claim; REASON_NONE: it does. */
-static enum reason_code find_excuse(const struct trial *trial, const struct check_result *violation) {
+static enum reason_code find_broken_assumption(const struct trial *trial, const struct check_result *violation) {
     static const enum reason_code reasons[] = {[ASSUMES_CLOCKS] = REASON_CLOCK_DRIFTS,
                                                [ASSUMES_DISKS] = REASON_DISKS_LIE,
                                                [ASSUMES_DEPENDENCIES] = REASON_UNSAFE_DEPENDENCY,
@@ -153,6 +152,16 @@ static enum reason_code find_excuse(const struct trial *trial, const struct chec
     }
     const bool may_mend = claims_time_may_mend(check, violation) || needs_silence(check);
     return may_mend && !stays_violated(trial) ? REASON_NEEDS_MORE_TIME : REASON_NONE;
+}
+
+/* Why a violation does not refute the claim; no code: it does. */
+static struct reason find_excuse(const struct trial *trial, const struct check_result *violation) {
+    const struct broken_skew skew = assumption_find_skew(trial->run, trial->system, trial->check, violation->at);
+    if (skew.parameter == nullptr) {
+        return (struct reason){.code = find_broken_assumption(trial, violation)};
+    }
+    return (struct reason){skew.fault != nullptr ? REASON_CLOCKS_DIFFER_AFTER : REASON_CLOCKS_DIFFER,
+                           .names = {skew.parameter, skew.fault}};
 }
 
 /* ---- Reruns that judge only this check ---- */
@@ -249,13 +258,13 @@ static void add_covered(struct run *run, const struct trial *trial, const struct
     if (trial->check->is_quiet && result->verdict == VERDICT_HOLDS) {
         return;
     }
-    const enum reason_code excuse = result->verdict == VERDICT_VIOLATED ? find_excuse(trial, result) : REASON_NONE;
+    const struct reason excuse = result->verdict == VERDICT_VIOLATED ? find_excuse(trial, result) : (struct reason){};
     if (checks_lacks_chance(result)) {
         add_unchecked(run, trial, (struct reason){.code = REASON_CLAIM_WITHOUT_CHANCE});
     } else if (result->verdict == VERDICT_INCONCLUSIVE && !is_from_counts && !has_given_up(trial->check, result)) {
         add_unchecked(run, trial, run_check_reason(run, row));
-    } else if (excuse != REASON_NONE) {
-        checks_add_unchecked(run, (struct unchecked_claim){row->name, trial->system, true, {.code = excuse}});
+    } else if (excuse.code != REASON_NONE) {
+        checks_add_unchecked(run, (struct unchecked_claim){row->name, trial->system, true, excuse});
     } else {
         checks_add(run, row);
     }

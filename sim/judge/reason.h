@@ -33,6 +33,8 @@ enum reason_code {
 
     /* ---- Claims that are violated, but rest on a broken assumption ---- */
     REASON_CLOCK_DRIFTS,
+    REASON_CLOCKS_DIFFER,       /* by the parameter names[0], or more */
+    REASON_CLOCKS_DIFFER_AFTER, /* likewise, after the fault names[1] */
     REASON_DISKS_LIE,
     REASON_UNSAFE_DEPENDENCY,
     REASON_UNSAFE_CLIENTS,

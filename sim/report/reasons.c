@@ -40,6 +40,8 @@ static const char *const sentences[REASON_CODES] = {
     [REASON_NO_ASSERTIONS_WRITTEN] =
         "the program opened the file for assertions, which stayed empty; does it flush its lines?",
     [REASON_CLOCK_DRIFTS] = "violated, but a clock drifts by more than " CLAIMED_DRIFT_PARAMETER,
+    [REASON_CLOCKS_DIFFER] = "violated, but the nodes' clocks differ by {name} or more",
+    [REASON_CLOCKS_DIFFER_AFTER] = "violated, but after {second_name} the nodes' clocks differ by {name} or more",
     [REASON_DISKS_LIE] = "violated, but the disks acknowledge writes before they are durable",
     [REASON_UNSAFE_DEPENDENCY] = "violated, but a system that it uses may lose data or return old data",
     [REASON_UNSAFE_CLIENTS] = "violated, but the way in which clients acknowledge or retry can cause that",

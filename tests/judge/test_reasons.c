@@ -55,13 +55,15 @@ static enum rerun_end loses_writes_of_unknown_age(struct planner *, const struct
 #define CLOSED_WRITES "'kind': 'kv', 'clients': 6, 'arrivals': {'closed': {'think': '10ms'}}, 'mix': {'write': 1}, "
 #define MANY_KEYS "'kind': 'kv', 'arrivals': {'poisson': '50/s'}, " KEYS(50)
 #define BUSY_KEY "'kind': 'kv', 'arrivals': {'poisson': '2000/s'}, 'mix': {'read': 0.5, 'write': 0.5}, " KEYS(1)
-#define QUEUE_LOAD "'kind': 'queue', 'arrivals': {'poisson': '50/s'}, 'consumers': 2"
+#define DELETIONS                                                                                                      \
+    "'kind': 'kv', 'arrivals': {'poisson': '200/s'}, 'mix': {'write': 0.5, 'delete': 0.5}, 'until': '8s', " KEYS(200)
 
 #define RAFT "'model': 'raft', 'nodes': 3"
 #define QUORUM "'model': 'quorum', 'nodes': 3"
 #define WEAK_QUORUM QUORUM ", 'params': {'r': 1, 'w': 1}"
 #define ASYNC_LEADER "'model': 'leader', 'nodes': 3, 'params': {'replication': 'async'}"
 #define ONE_COPY QUORUM ", 'params': {'n': 1, 'r': 1, 'w': 1}"
+#define SHORT_GRACE QUORUM ", 'params': {'w': 1, 'contact': 'drawn', 'anti_entropy': '0s', 'tombstone_grace': '60s'}"
 #define SPREAD ", 'placement': ['virginia', 'ireland', 'tokyo']"
 #define REGIONS "'network': {'regions': ['virginia', 'ireland', 'tokyo']}"
 #define UNEVEN_DELAYS "'network': {'latency': {'uniform': ['1ms', '9ms']}}"
@@ -122,6 +124,10 @@ static const struct example examples[] = {
 
     /* Claims that rest on a broken assumption */
     {REASON_CLOCK_DRIFTS, VERDICT_INCONCLUSIVE, .file = "cures/paxos-lease-drift.json"},
+    {REASON_CLOCKS_DIFFER, VERDICT_INCONCLUSIVE, .system = SHORT_GRACE ", 'clock': {'offset': ['0s', '66s', '0s']}",
+     .load = DELETIONS, .more = TEXTBOOK, .seconds = 25},
+    {REASON_CLOCKS_DIFFER_AFTER, VERDICT_INCONCLUSIVE, .system = SHORT_GRACE, .load = DELETIONS,
+     .faults = "{'at': '1s', 'clock-jump': {'of': 'store/2', 'by': '66s'}}", .more = TEXTBOOK, .seconds = 25},
     {REASON_DISKS_LIE, VERDICT_INCONCLUSIVE, .file = "cases/innocent-clock.json"},
     {REASON_UNSAFE_DEPENDENCY, VERDICT_INCONCLUSIVE, .file = "cases/timelines-lost.json"},
     {REASON_UNSAFE_CLIENTS, VERDICT_INCONCLUSIVE, .system = "'model': 'log', 'nodes': 3",

@@ -127,3 +127,55 @@ bool run_has_lost_log(const struct run *run, uint32_t system, sim_time until) {
     }
     return false;
 }
+
+/* ---- Skew ---- */
+
+const char *assumption_skew_parameter(const struct system_config *system, const struct check *check) {
+    const struct model_trait *trait =
+        traits_next(&(struct traits){.model = system->model, .params = system->params}, TRAIT_SKEW_BOUND, nullptr);
+    const bool judges_values = check->family == CHECK_REGISTERS && !check->is_eventual && !check->is_timely;
+    return trait != nullptr && judges_values && check_claimed_by(system->model, check->name) != nullptr
+               ? trait->parameter
+               : nullptr;
+}
+
+static sim_time measure_skew(const struct cluster *cluster, const struct system_config *system, sim_time at) {
+    sim_time earliest = SIM_NEVER, latest = -SIM_NEVER;
+    for (node_id node = system->first_node; node < system->first_node + system->nodes; node++) {
+        const sim_time wall = cluster_wall_at(cluster, node, at);
+        earliest = wall < earliest ? wall : earliest;
+        latest = wall > latest ? wall : latest;
+    }
+    return latest - earliest;
+}
+
+/* The first fault after whose jump, or at the end of whose drift, the skew has reached the bound. nullptr: none. */
+static const char *find_skewing_fault(const struct cluster *cluster, const struct system_config *system, sim_time bound,
+                                      sim_time until) {
+    for (uint32_t i = 0; i < cluster_occurrence_count(cluster); i++) {
+        const struct fault_occurrence *it = cluster_occurrence(cluster, i);
+        const struct fault_config *fault = &cluster_configuration(cluster)->faults[it->fault];
+        if (it->start >= until || (fault->kind != FAULT_CLOCK_JUMP && fault->kind != FAULT_CLOCK_DRIFT)) {
+            continue;
+        }
+        const sim_time drifted = it->end < until ? it->end : until;
+        if (measure_skew(cluster, system, fault->kind == FAULT_CLOCK_JUMP ? it->start + 1 : drifted) >= bound) {
+            return fault->name;
+        }
+    }
+    return nullptr;
+}
+
+struct broken_skew assumption_find_skew(const struct run *run, uint32_t system, const struct check *check,
+                                        sim_time until) {
+    const struct system_config *config = &run->scenario->systems[system];
+    const char *parameter = assumption_skew_parameter(config, check);
+    if (parameter == nullptr) {
+        return (struct broken_skew){};
+    }
+    const sim_time bound = traits_integer(config, parameter);
+    const bool was_beyond = measure_skew(run->cluster, config, 0) >= bound;
+    const char *fault = was_beyond ? nullptr : find_skewing_fault(run->cluster, config, bound, until);
+    const bool is_broken = was_beyond || fault != nullptr || measure_skew(run->cluster, config, until) >= bound;
+    return (struct broken_skew){is_broken ? parameter : nullptr, fault};
+}

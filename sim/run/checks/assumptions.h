@@ -21,6 +21,15 @@ bool assumption_of_clients_is_broken(const struct scenario *scenario, const stru
 /* Replicas cannot converge if a round trip outlasts the election timeout. */
 bool assumption_of_replies_is_broken(const struct scenario *scenario, const char *check, uint32_t system);
 
+/* The parameter that bounds the skew of the system's wall clocks, if this claim assumes that (TRAIT_SKEW_BOUND). */
+const char *assumption_skew_parameter(const struct system_config *system, const struct check *check);
+struct broken_skew {
+    const char *parameter; /* nullptr: the clocks have kept its bound, or the claim assumes none */
+    const char *fault;     /* that has broken it; nullptr: none has */
+};
+struct broken_skew assumption_find_skew(const struct run *run, uint32_t system, const struct check *check,
+                                        sim_time until);
+
 /* Whether, by that time, a loss of power has taken writes that the system's disks had acknowledged. No invariant of a
  * log survives that. */
 bool run_has_lost_log(const struct run *run, uint32_t system, sim_time until);

@@ -6,14 +6,17 @@
 #include "sim/check/progress/progress.h"
 #include "sim/check/progress/stability.h"
 #include "sim/format/json.h"
+#include "sim/run/checks/assumptions.h"
 #include "sim/run/checks/claimed.h"
 #include "sim/run/run.h"
 #include "sim/scenario/derive.h"
 #include "sim/scenario/guess.h"
+#include "sim/scenario/model_traits.h"
 #include "sim/search/hunt/bounded/bounded_faults.h"
 #include "sim/search/hunt/swarm_internal.h"
 
 #include <inttypes.h>
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -309,6 +312,43 @@ static struct scenario *read_draft(const struct swarm *swarm, struct text *error
     return draft;
 }
 
+/* If the gaps are drawn, this is the mean. */
+static double count_occurrences(const struct fault_config *fault, sim_time duration) {
+    if (fault->schedule == FAULT_EVERY && fault->count > 0) {
+        return fault->count;
+    }
+    const sim_time gap = fault->schedule == FAULT_EVERY ? fault->every : fault->mean_gap;
+    return gap > 0 ? 1 + (double)duration / (double)gap : 1;
+}
+
+static bool may_break_skew(const struct scenario *scenario, const struct check *check) {
+    double jumps = 0;
+    for (const struct fault_config *it = scenario->faults; it < scenario->faults + scenario->fault_count; it++) {
+        jumps += it->kind == FAULT_CLOCK_JUMP ? fabs((double)it->by) * count_occurrences(it, scenario->duration) : 0;
+    }
+    for (uint32_t i = 0; i < scenario->system_count && jumps > 0; i++) {
+        const char *parameter = assumption_skew_parameter(&scenario->systems[i], check);
+        if (parameter != NULL && jumps >= (double)traits_integer(&scenario->systems[i], parameter)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Removes the checks that assume closer clocks than the scenario's jumps allow, if these all hit one node. Laws assume
+ * nothing, so they stay. Returns whether it has removed any. */
+static bool drop_skewed_checks(const struct scenario *scenario, cJSON *expect) {
+    const int before = cJSON_GetArraySize(expect);
+    for (int i = before; i-- > 0;) {
+        const char *name = cJSON_GetStringValue(json_get(cJSON_GetArrayItem(expect, i), "check"));
+        const struct check *check = name != NULL ? check_find(name) : NULL;
+        if (check != NULL && may_break_skew(scenario, check)) {
+            cJSON_DeleteItemFromArray(expect, i);
+        }
+    }
+    return cJSON_GetArraySize(expect) < before;
+}
+
 static struct scenario *attempt(struct swarm *swarm, struct text *errors) {
     const struct swarm_options *options = swarm->options;
     swarm->root = options->model != NULL ? cJSON_CreateObject() : cJSON_Parse(options->scenario);
@@ -332,6 +372,11 @@ static struct scenario *attempt(struct swarm *swarm, struct text *errors) {
         draw_fault_schedule(swarm, draft, given);
         swarm_add_expectations(swarm, draft, given);
         scenario = read_drawn(swarm, false, errors);
+        const bool obeys_claims = scenario != NULL && options->model != NULL && options->boundary == NULL;
+        if (obeys_claims && drop_skewed_checks(scenario, cJSON_GetObjectItemCaseSensitive(swarm->root, "expect"))) {
+            scenario_free(scenario);
+            scenario = read_drawn(swarm, false, errors);
+        }
     }
     scenario_free(draft);
     cJSON_Delete(given);
