@@ -20,7 +20,7 @@ enum control_use {
 
 /* What follows the simulation. An all-zero plan makes the analysis and the findings. */
 struct evaluation_plan {
-    bool skips_findings;                  /* and the analysis: the result has only its rows */
+    bool skips_findings;                  /* and the analysis, with the rules that need it (rules_need_analysis) */
     const struct choice_setting *setting; /* the columns of the table of service; nullptr: those of the scenario */
     enum control_use control;
     bool measures_periods; /* the table gets the further figures of a comparison. The run must not be streaming */
@@ -30,7 +30,7 @@ struct evaluation_plan {
     enum rerun_end (*find_unchanged)(void *context, const struct run *changed, const struct run **unchanged);
     void *context;
 };
-extern const struct evaluation_plan evaluation_of_rows; /* it only skips the findings */
+extern const struct evaluation_plan evaluation_of_rows; /* it sets only `skips_findings` */
 
 /* `plan` may be nullptr. run_free frees all that the evaluation has made. */
 [[nodiscard]] struct run *evaluate(const struct scenario *scenario, const struct run_options *options,

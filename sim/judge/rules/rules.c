@@ -28,24 +28,29 @@ static struct run_expectation doubt_stopped_run(const struct run *run, struct ru
     return is_open ? row_inconclusive(row, row.reason) : row;
 }
 
+static bool limits_time(const struct scenario *, const struct expectation *limit) {
+    return outages_limits_time(limit);
+}
+
 /* Most rules revise only a row that holds, so the first one that doubts a row gives its reason. */
 static const struct {
     limit_rule *revise;
-    enum rule_set set;
     bool is_for_metrics; /* only for limits whose value is that of a metric in this run */
+    /* For a rule of RULES_OF_ANALYSIS: whether it may revise the row of this expectation. */
+    bool (*needs_analysis)(const struct scenario *scenario, const struct expectation *expectation);
 } limit_rules[] = {
-    {staleness_bound_limit, RULES_OF_RUN, true},
-    {hidden_loss_bound_limit, RULES_OF_RUN, true},
-    {unfinished_bound_limit, RULES_OF_RUN, true},
-    {doubt_stopped_run, RULES_OF_RUN, false},
-    {effects_let_go, RULES_OF_RUN, false},
-    {gaps_bound_limit, RULES_OF_RUN, false},
-    {outages_bound_short, RULES_OF_ANALYSIS, true},
-    {outages_bound_regions, RULES_OF_ANALYSIS, true},
-    {outages_bound_failures, RULES_OF_ANALYSIS, true},
-    {guarantees_demand_copies, RULES_OF_ANALYSIS, false},
-    {guarantees_demand_claim, RULES_OF_ANALYSIS, false},
-    {guarantees_demand_durability, RULES_OF_ANALYSIS, false},
+    {staleness_bound_limit, true, nullptr},
+    {hidden_loss_bound_limit, true, nullptr},
+    {unfinished_bound_limit, true, nullptr},
+    {doubt_stopped_run, false, nullptr},
+    {effects_let_go, false, nullptr},
+    {gaps_bound_limit, false, nullptr},
+    {outages_bound_short, true, outages_is_short_limit},
+    {outages_bound_regions, true, limits_time},
+    {outages_bound_failures, true, limits_time},
+    {guarantees_demand_copies, false, guarantees_apply_to},
+    {guarantees_demand_claim, false, guarantees_apply_to},
+    {guarantees_demand_durability, false, guarantees_apply_to},
 };
 
 static const struct {
@@ -65,7 +70,8 @@ static bool is_of_metric(const struct run_expectation *row) {
 
 struct run_expectation rules_apply(const struct run *run, enum rule_set set, struct run_expectation row) {
     for (size_t i = 0; i < countof(limit_rules); i++) {
-        if (limit_rules[i].set == set && (!limit_rules[i].is_for_metrics || is_of_metric(&row))) {
+        const enum rule_set own = limit_rules[i].needs_analysis != nullptr ? RULES_OF_ANALYSIS : RULES_OF_RUN;
+        if (own == set && (!limit_rules[i].is_for_metrics || is_of_metric(&row))) {
             row = limit_rules[i].revise(run, row);
         }
     }
@@ -82,9 +88,11 @@ void rules_apply_to_check(const struct run *run, const struct check_question *qu
 
 bool rules_need_analysis(const struct scenario *scenario) {
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {
-        const struct expectation *it = &scenario->expectations[i];
-        if (outages_is_short_limit(scenario, it) || outages_limits_time(it) || guarantees_apply_to(scenario, it)) {
-            return true;
+        for (size_t k = 0; k < countof(limit_rules); k++) {
+            if (limit_rules[k].needs_analysis != nullptr &&
+                limit_rules[k].needs_analysis(scenario, &scenario->expectations[i])) {
+                return true;
+            }
         }
     }
     return false;
