@@ -21,7 +21,7 @@ struct teller {
     struct sentence sentence;
 };
 
-/* ---- The occasion ---- */
+/* ---- The suspected cause ---- */
 
 static const struct fault_occurrence *fault_after(const struct run *run, sim_time at, uint32_t harm) {
     for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {

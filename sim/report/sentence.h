@@ -1,4 +1,4 @@
-/* The sentence about a goal of a run: what broke, on which occasion, and why. */
+/* The sentence about a goal of a run: what broke, when, and why. */
 #ifndef SIM_REPORT_SENTENCE_H
 #define SIM_REPORT_SENTENCE_H
 
@@ -15,7 +15,7 @@ struct sentence {
     enum tone tone;
     struct suspected_cause suspected_cause; /* that `rest` names */
     bool is_overall;                        /* `lead` has a share or a quantile of the whole run */
-    bool is_of_fault;                       /* `lead` has a figure of the occasion's fault alone */
+    bool is_of_fault;                       /* `lead` has a figure of the suspected fault alone */
     const struct run_check *check;          /* the violated check that it is about; NULL: none */
     struct interval period;                 /* when its trouble was worst; empty: there is none, or it is unknown */
     bool is_about_failures;                 /* of requests, and not about their time */
@@ -39,7 +39,7 @@ struct sentence_source {
 bool sentence_of_broken_goal(const struct sentence_source *source, struct sentence *sentence);
 /* The same about a value that the scenario is meant to show. */
 bool sentence_of_effect(const struct sentence_source *source, struct sentence *sentence);
-/* Like the first, but also for a streaming run: a missed bound gets no occasion and no cause. It begins with a capital.
+/* Like the first, but also for a streaming run: a missed bound gets no cause. It begins with a capital.
  */
 bool sentence_of_goals(const struct run *run, struct sentence *sentence);
 

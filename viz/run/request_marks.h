@@ -1,4 +1,4 @@
-/* The requests of a run as marks in lanes. The table of service decides which were not served (sim/account/service).
+/* The requests of a run as marks in lanes. The table of service decides which were not served (sim/analysis/service).
  * There is a lane for each region with clients. Without regions, each side of a partition has one, if it has clients of
  * its own. Times count from the start of the run, even in an excerpt. The warm-up has no marks. */
 #ifndef VIZ_RUN_REQUEST_MARKS_H

@@ -34,8 +34,8 @@ struct backlog_growth {
     double shed_share, shed_of;
 };
 
-/* Call it once, after run_conclude. `is_full` says that some resource was busy nearly all the time. One run often
- * cannot show whether the growth would go on; backlog_trend.h finds that out. */
+/* Call it once, after the run has finished. `is_full` says that some resource was busy nearly all the time. One run
+ * often cannot show whether the growth would go on; backlog_trend.h finds that out. */
 struct backlog_growth backlogs_find_growth(struct backlogs *backlogs, bool is_full);
 /* Call it after that; the run may be gone. The mean, in the last quarter, of a backlog that grows in this run or in
  * another one of its scenario. */

@@ -1,6 +1,6 @@
 /* Normal operation is the control run of a run, outside its phases and their recovery. The rows of the phases come from
- * the twin too. A run without faults is its own control run. Without a control run, normal operation ends with the
- * first fault. */
+ * the control run too. A run without faults is its own control run. Without a control run, normal operation ends with
+ * the first fault. */
 #ifndef SIM_ANALYSIS_SERVICE_NORMAL_H
 #define SIM_ANALYSIS_SERVICE_NORMAL_H
 

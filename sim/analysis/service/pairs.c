@@ -2,7 +2,7 @@
 
 #include <math.h>
 
-/* The request of `twin` that begins at this time; NULL: none. `next` is where the search begins, and moves on. */
+/* The request of `control` that begins at this time; NULL: none. `next` is where the search begins, and moves on. */
 static const struct noted_request *take_pair(const struct request_list *control, sim_time invoked, uint32_t *next) {
     while (*next < control->count && control->items[*next].invoked < invoked) {
         ++*next;

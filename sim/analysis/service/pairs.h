@@ -7,7 +7,7 @@
 #include "sim/analysis/service/requests.h"
 
 /* Sets `due` and `is_like_control`. A request without a pair, as in a closed loop that a fault has delayed, is due
- * after the p99 of its cell in `normal`. `twin` may be NULL. */
+ * after the p99 of its cell in `normal`. `control` may be NULL. */
 void pairs_compare(struct run_requests *requests, const struct run_requests *control,
                    const struct period_cells *normal);
 

@@ -12,7 +12,7 @@ struct table_measuring;
 struct table_measuring *table_begin(const struct run *run, const struct choice_setting *setting, bool is_compared,
                                     struct run_cells *cells);
 
-/* `twin` has ended, and `collector` has watched it. This frees the collector. */
+/* `control` has ended, and `collector` has watched it. This frees the collector. */
 void table_take_control(struct table_measuring *measuring, const struct run *control,
                         struct request_collector *collector);
 /* In a copy of the process, the run itself can become the control run. The first is for that copy. The second carries

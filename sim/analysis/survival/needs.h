@@ -1,5 +1,5 @@
 /* What the systems of a scenario need in order to serve, as their models tell it (struct survival_plan), and which of
- * their nodes are thought to be lost. Only for sim/account. */
+ * their nodes are thought to be lost. Only for sim/analysis. */
 #ifndef SIM_ANALYSIS_SURVIVAL_NEEDS_H
 #define SIM_ANALYSIS_SURVIVAL_NEEDS_H
 

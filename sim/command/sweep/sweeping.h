@@ -13,7 +13,7 @@ struct sweep_plan {
     uint32_t counted_count;
     uint32_t vary_count, metric_count;
     struct sweep_options options; /* settings, seeds, jobs and shard; filled in by sweep_plan_read */
-    /* If the scenario cannot run here (lack.h), sweeping_open says so and succeeds, with `scenario` NULL. */
+    /* If the scenario cannot run here, sweeping_open says so and succeeds, with `scenario` NULL. */
     bool skips_lacking;
     bool is_quiet; /* the time taken is not printed */
 };

@@ -6,7 +6,7 @@
 #include "sim/run/words/phrase.h"
 
 /* " when kv/1 crashes", " at 200 requests a second", or "". `is_overall`: they follow a share or a quantile of the
- * whole run, which must not read as that of the occasion. */
+ * whole run, which must not read as that of the suspected cause. */
 struct phrase suspected_cause_words(const struct run *run, struct suspected_cause suspected_cause, bool is_overall);
 
 #endif

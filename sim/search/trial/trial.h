@@ -47,7 +47,7 @@ struct trial {
     char open_why[160];
     bool has_bad_setup;    /* of the real machine; `detail` says what is wrong */
     bool lacks_chance;     /* the run's verdict is inconclusive, if only because an expectation could not have failed */
-    bool is_untested;      /* it lacks evidence (sim/judge/lack.h) */
+    bool is_untested;      /* it lacks evidence (sim/judge/vacuous.h) */
     uint32_t hidden_exits; /* of programs that start again; if the run holds, `detail` has the cause of one */
 };
 

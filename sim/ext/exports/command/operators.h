@@ -19,7 +19,7 @@ struct operators {
 
 /* Begins to record what was requested of a prepared run. For scrapes, it advances the run to its end. */
 void operators_watch(struct operators *operators, struct run *run);
-/* Call these two after run_conclude. */
+/* Call these two after the run is judged. */
 struct telemetry_report operators_telemetry(const struct operators *operators, const struct run *run);
 /* Writes the files, and frees the recorded data. */
 enum exit_status operators_write(struct operators *operators, const struct run *run, FILE *say_to);

@@ -22,7 +22,7 @@ struct run_log {
 
 /* Begins the log of a prepared run without any events yet. The log must not move until the run is freed. */
 void log_begin(struct run_log *log, struct run *run);
-void log_conclude(struct run_log *log); /* after run_conclude: adds the checkers' lines */
+void log_conclude(struct run_log *log); /* once it is judged: adds the checkers' lines */
 void log_free(struct run_log *log);
 
 #endif

@@ -23,7 +23,7 @@ struct sheet sheet_of_endpoints(const struct run *run);
 struct sheet sheet_of_times(const struct run *run, bool is_whole);
 struct sheet sheet_of_tables(const struct run *run);
 struct sheet sheet_of_utilisation(const struct run *run, const struct utilisation *utilisation,
-                                  bool is_whole); /* `fullness` may be NULL */
+                                  bool is_whole); /* `utilisation` may be NULL */
 struct sheet sheet_of_story(const struct run *run, const struct request_story *story);
 
 bool sheet_uses(const struct sheet *sheet, uint32_t column); /* some row has a cell in it */
