@@ -2,6 +2,7 @@
 
 #include "sim/measure/clients/loss.h"
 #include "sim/measure/time/interval.h"
+#include "sim/scenario/model_traits.h"
 
 #include <assert.h>
 #include <math.h>

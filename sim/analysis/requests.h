@@ -15,7 +15,7 @@ node_id leader_at(const struct run *run, uint32_t system, sim_time at);
 uint32_t run_leader_changes(const struct run *run, uint32_t system); /* the elections after its first one */
 
 struct cut_off requests_unfinished(const struct run *run); /* what the end of the run hides from its availability */
-double requests_failed_share(const struct run *run);
+double requests_failed_share(const struct run *run);       /* of those that have ended */
 double requests_failed_or_hanging_share(const struct run *run);
 
 /* The most that the share of stale reads may be, if writes overlap (sim/measure/data/stale_ceiling.h). 0 if the metric

@@ -223,9 +223,15 @@ static bool apply_change(struct variation *variation, const struct run *run, con
         return keep_lasting_faults(variation, run, rerun->at);
     case RERUN_LONGER_LOAD:
         return stretch_load(variation, rerun->factor);
-    default:
-        return true;
+    case RERUN_AS_IT_IS:
+    case RERUN_SCENARIO:
+    case RERUN_OTHER_SEED:
+    case RERUN_SETTING:
+    case RERUN_UNCHANGED:
+    case RERUN_CHANGES:
+        break;
     }
+    return true;
 }
 
 bool variation_make(struct variation *variation, const struct run *run, const struct rerun *rerun) {

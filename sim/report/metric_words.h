@@ -2,6 +2,7 @@
 #ifndef SIM_REPORT_METRIC_WORDS_H
 #define SIM_REPORT_METRIC_WORDS_H
 
+#include "sim/measure/measure.h"
 #include "sim/run/words/phrase.h"
 #include "sim/scenario/scenario.h"
 

@@ -93,11 +93,11 @@ static void add_single_points(const struct run *run, uint32_t target) {
     const uint32_t count =
         is_store || system_is_feed(system) ? survival_find_single_points(scenario, target, &points) : 0;
     if (count > 0 && is_store) {
-        uint64_t places = hash_mix(points->stops_all);
+        uint64_t hash = hash_mix(points->stops_all);
         for (uint32_t i = 0; i < count; i++) {
-            places = hash_add(places, points[i].place);
+            hash = hash_add(hash, points[i].place);
         }
-        finding_add(run, (struct finding){.kind = FINDING_SINGLE_POINT, .index = target, .places = places});
+        finding_add(run, (struct finding){.kind = FINDING_SINGLE_POINT, .index = target, .places = hash});
     }
     for (uint32_t i = 0; i < count && !is_store; i++) {
         finding_add(

@@ -1,6 +1,8 @@
 /* Failures of a system that only the clients' assumed retries hide. Real clients may have none. */
 #include "sim/judge/findings/detectors.h"
 
+#include "sim/format/json.h"
+
 enum { LEAST_HIDDEN = 10 };
 
 static bool has_assumed_retries(const struct scenario *scenario, uint32_t workload) {

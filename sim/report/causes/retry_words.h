@@ -2,6 +2,7 @@
 #ifndef SIM_REPORT_CAUSES_RETRY_WORDS_H
 #define SIM_REPORT_CAUSES_RETRY_WORDS_H
 
+#include "sim/run/run.h"
 #include "sim/run/words/phrase.h"
 
 /* Whole sentences, if the workload waited for silent nodes, and a run with retries shows that they help; else "". */

@@ -76,12 +76,12 @@ static bool is_named_as_fatal_place(const struct scenario *scenario, const struc
 
 /* The smallest losses that stop the service; "": none is known. */
 static struct phrase fatal_losses(const struct scenario *scenario, const struct survival_limit *limit) {
-    const struct phrase places = survival_fatal_words(scenario, limit);
+    const struct phrase list = survival_fatal_words(scenario, limit);
     if (limit->nodes > 0 || is_named_as_fatal_place(scenario, limit, limit->fatal_nodes[0])) {
-        return places;
+        return list;
     }
-    return phrase_of("%s%s%s", names_target(scenario, limit->fatal_nodes[0]).text, places.text[0] != '\0' ? " or " : "",
-                     places.text);
+    return phrase_of("%s%s%s", names_target(scenario, limit->fatal_nodes[0]).text, list.text[0] != '\0' ? " or " : "",
+                     list.text);
 }
 
 static struct phrase limit_words(const struct scenario *scenario, const struct survival *survival, enum access access) {

@@ -3,6 +3,7 @@
 #define SIM_REPORT_STORY_STEPS_WORDS_H
 
 #include "sim/diagnose/steps.h"
+#include "sim/run/words/phrase.h"
 
 struct phrase causes_heading(const struct run *run, const struct causes *causes); /* "What led to it, for key 3" */
 /* A step as one paragraph, without its time and node. */

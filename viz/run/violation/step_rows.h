@@ -4,6 +4,7 @@
 #define VIZ_RUN_STEP_ROWS_H
 
 #include "sim/diagnose/steps.h"
+#include "sim/run/words/phrase.h"
 
 enum { STEP_ROW_NONE = UINT8_MAX, STEP_ROWS_LANES = CAUSES_MOST };
 
