@@ -36,7 +36,8 @@ extern const struct evaluation_plan evaluation_of_rows; /* it sets only `skips_f
 [[nodiscard]] struct run *evaluate(const struct scenario *scenario, const struct run_options *options,
                                    const struct evaluation_plan *plan);
 
-/* The same in parts, for a caller that advances the run itself, with run_until. It may free the run at any time. */
+/* The same in parts, for a caller that advances the run itself, with run_until. It may free the run at any time.
+ * Until the rows are judged, the result is empty. */
 [[nodiscard]] struct run *evaluation_begin(const struct scenario *scenario, const struct run_options *options,
                                            const struct evaluation_plan *plan);
 void evaluation_judge_rows(struct run *run); /* optional: the part of the next that needs no analysis */

@@ -18,8 +18,9 @@ static const char *const sentences[REASON_CODES] = {
     [REASON_QUOTED] = "{name}",
     [REASON_NO_CHANCE] = "there was nothing to judge: no {name}{remedy}",
     [REASON_NO_VERDICT] = "no verdict was reached",
-    [REASON_UNCLEAR_SHARING] = "these operations use several systems, and other clients also use one of them, so it is "
-                               "unknown which clients share data",
+    [REASON_UNCLEAR_SHARING] =
+        ("these operations use several systems, and other clients also use one of them, so it is "
+         "unknown which clients share data"),
     [REASON_MAY_BE_OUTDATED] = "a value may have been outdated for up to {value}: " STALE_CEILING_REASON,
     [REASON_WEAK_READS] =
         "the settings allow stale reads, and constant delays can hide them: add a fault or a \"jitter\"",

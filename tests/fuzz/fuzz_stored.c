@@ -5,6 +5,7 @@
  * run. The environment variable FUZZ_ROUNDS sets the number of rounds. Prints TAP. The code that uses the contents
  * runs too, because damage that a reader accepts must not harm it. */
 #include "models/registry.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/ext/reproductions/study/reproduction.h"
 #include "sim/search/trial/decisions.h"
 #include "sim/study/baseline/baseline.h"
@@ -87,7 +88,7 @@ static bool read_saved(const char *folder, const char *path, struct text *error)
     struct facts *facts = NULL;
     if (saved != NULL && scenario != NULL) {
         struct run_options none = {0};
-        struct run *run = run_prepare(scenario, &none);
+        struct run *run = evaluation_begin(scenario, &none, &evaluation_of_rows);
         facts = saved_run_facts(saved, run, error);
         if (facts != NULL) {
             free(fact_outcomes(facts, 0, facts->duration, 50));

@@ -1,6 +1,7 @@
 #include "viz/choice/feed_trial.h"
 
 #include "sim/analysis/feed_facts.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/format/json.h"
 #include "sim/load/aim.h"
 #include "sim/measure/feeds/fan_out.h"
@@ -196,7 +197,8 @@ static sim_time run_watched(const struct scenario *design, uint64_t seed, struct
         watch->trial->trouble = phrase_of("This design takes no such request.");
         return SIM_NEVER;
     }
-    watch->run = run_prepare(tried, &(struct run_options){.checks = CHECKS_NO_CLAIMS | CHECKS_DEFER_SOMETIMES});
+    watch->run = evaluation_begin(tried, &(struct run_options){.checks = CHECKS_NO_CLAIMS | CHECKS_DEFER_SOMETIMES},
+                                  &evaluation_of_rows);
     run_stop_judging(watch->run);
     cluster_watch_stage(watch->run->cluster, &watch->stage);
     sim_time until = watch->post_at < watch->load_at ? watch->post_at : watch->load_at;

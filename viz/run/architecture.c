@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/caller/node_calls.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/format/format_value.h"
 #include "sim/load/feed_sample.h"
 #include "sim/measure/evidence.h"
@@ -464,7 +465,7 @@ struct architecture *architecture_of_run(const struct run *run, sim_time moment)
     struct run_options options = {.tie_salt = run->options.tie_salt,
                                   .progress = run->options.progress,
                                   .progress_context = run->options.progress_context};
-    struct run *again = run_prepare(run->scenario, &options);
+    struct run *again = evaluation_begin(run->scenario, &options, &evaluation_of_rows);
     run_until(again, from);
     struct architecture_reading *before = architecture_read(again);
     if (until < run->ended) {

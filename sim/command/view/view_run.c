@@ -439,7 +439,7 @@ static enum exit_status draw_with_replay(const struct viewed *stored, const stru
 static enum exit_status draw_saved(struct viewed *viewed, struct saved_run *saved) {
     const uint32_t needs = needs_of(viewed);
     if (viewed->scenario != NULL) {
-        viewed->run = run_prepare(viewed->scenario, &(struct run_options){0});
+        viewed->run = evaluation_begin(viewed->scenario, &(struct run_options){0}, &evaluation_of_rows);
     } else if ((needs & (PICTURE_NEEDS_RUN | PICTURE_SHOWS_SYSTEMS)) != 0) {
         fprintf(stderr, "spacelike view: %s: this chart needs the scenario; overview, timeline and latency do not\n",
                 saved->folder);

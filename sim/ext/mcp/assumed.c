@@ -2,6 +2,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/ext/mcp/defaults.h"
 #include "sim/host/stop.h"
 #include "sim/run/crash.h"
@@ -48,7 +49,7 @@ static enum effect try_values(const struct search *search, const size_t *group, 
         sets[i] = search->defaults.items[group[i]].others.items[round];
     }
     struct scenario *changed = derive_with_settings(usual, sets, (uint32_t)count, NULL);
-    struct run *run = changed != NULL ? run_prepare(changed, &options) : NULL;
+    struct run *run = changed != NULL ? evaluation_begin(changed, &options, &evaluation_of_rows) : NULL;
     enum effect effect = run != NULL ? EFFECT_NONE : EFFECT_UNKNOWN;
     for (int step = 0; step < search->steps && effect == EFFECT_NONE; step++) {
         effect = hash_at(run, step) == search->hashes[step] ? EFFECT_NONE : EFFECT_SOME;
@@ -98,7 +99,7 @@ static int find_idle(const void *context, uint64_t task, struct worker_line *lin
     const struct run_options options = {0};
     (void)task;
     crash_after(BUSY_SECONDS, REAL_SECONDS);
-    struct run *run = run_prepare(search.scenario, &options);
+    struct run *run = evaluation_begin(search.scenario, &options, &evaluation_of_rows);
     for (int step = 0; step < STEPS; step++) {
         search.hashes[step] = hash_at(run, step);
     }

@@ -6,6 +6,7 @@
 #include "sim/base/memory.h"
 #include "sim/check/progress/majority.h"
 #include "sim/check/trait_values.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/format/json.h"
 #include "sim/judge/claims.h"
 #include "sim/run/checks/assumptions.h"
@@ -166,7 +167,8 @@ static sim_time run_until_steady(struct cut_plan *plan, struct run *run, sim_tim
 }
 
 static bool find_times(struct cut_plan *plan, sim_time from, sim_time until, struct text *error) {
-    struct run *run = run_prepare(plan->scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS});
+    struct run *run =
+        evaluation_begin(plan->scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS}, &evaluation_of_rows);
     const sim_time steady = run_until_steady(plan, run, from, until);
     plan->saved_at = world_now(run->world);
     place_nodes(plan, cluster_leader(run->cluster, (uint32_t)(plan->system - plan->scenario->systems)));

@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/format/json.h"
 #include "sim/search/trial/trial.h"
 
@@ -267,7 +268,8 @@ static void write_times(const struct run *run, sim_time until, cJSON *times) {
 
 void pin_faults(const struct scenario *scenario, cJSON *root, sim_time until, bool keeps_chance, cJSON *times) {
     struct run_options options = {.checks = CHECKS_NO_CLAIMS, .catches_assertions = true, .linear_steps = 1};
-    struct resolution resolution = {.run = run_prepare(scenario, &options), .endpoints = scenario->endpoint_count};
+    struct resolution resolution = {.run = evaluation_begin(scenario, &options, &evaluation_of_rows),
+                                    .endpoints = scenario->endpoint_count};
     struct run *run = resolution.run;
     cluster_observe(run->cluster, (struct cluster_observer){.context = &resolution, .fault = on_fault});
     sim_time end = trial_reaches_end(scenario) ? scenario->duration : until;

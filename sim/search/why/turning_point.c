@@ -216,7 +216,7 @@ static bool goes_on(void *context, const struct run_progress *progress) {
 static uint64_t events_until(const struct scenario *scenario, const struct run_options *options, sim_time at) {
     struct run_options watched = *options;
     watched.progress = goes_on;
-    struct run *run = run_prepare(scenario, &watched);
+    struct run *run = evaluation_begin(scenario, &watched, &evaluation_of_rows);
     run_until(run, at);
     uint64_t events = world_events(run->world);
     run_free(run);

@@ -40,6 +40,8 @@ START_TEST(an_expected_violation_is_no_failure_nor_what_follows_it) {
     struct run_check checks[] = {broken("election-safety", 0, 5, "two"), broken("log-matching", 0, 6, "three"),
                                  broken("agreement", 0, 4, "four")};
     checks[0].violation_expected = true;
+    checks[0].weight = WEIGHT_LISTED;
+    checks[1].weight = WEIGHT_CONSEQUENCE;
     expect_fingerprint(checks, 2, "");
     expect_fingerprint(checks, 3, "agreement: four");
 }

@@ -2,6 +2,7 @@
 #include "models/registry.h"
 #include "sim/analysis/survival/survival.h"
 #include "sim/base/memory.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/report/design/survival_words.h"
 #include "sim/report/story/deed_story.h"
 #include "sim/run/words/names.h"
@@ -281,7 +282,8 @@ static void check_story(const struct story *story) {
 /* Hunts draw storms, of whose events a story has only a few. So a sample of the other lines is checked too. */
 static void check_run(const struct scenario *scenario) {
     struct run *run =
-        run_prepare(scenario, &(struct run_options){.keep = KEEP_LOGS, .checks = CHECKS_NO_CLAIMS, .watch = watch});
+        evaluation_begin(scenario, &(struct run_options){.keep = KEEP_LOGS, .checks = CHECKS_NO_CLAIMS, .watch = watch},
+                         &evaluation_of_rows);
     struct story *story = memory_new(1, sizeof *story);
     run_until(run, scenario->duration);
     run_finish_measures(run);

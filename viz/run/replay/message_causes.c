@@ -1,6 +1,7 @@
 #include "viz/run/replay/message_causes.h"
 
 #include "sim/base/memory.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/trace/steps.h"
 #include "viz/run/replay/message_texts.h"
 
@@ -162,7 +163,7 @@ static void find_cause(const struct search *search, uint32_t index) {
 
 struct message_causes *message_causes_new(const struct scenario *scenario, const struct run_options *options,
                                           sim_time from, sim_time until) {
-    struct search search = {.run = run_prepare(scenario, options)};
+    struct search search = {.run = evaluation_begin(scenario, options, &evaluation_of_rows)};
     struct message_causes *causes = NULL;
     run_until(search.run, from > prelude ? from - prelude : 0);
     if (!search.run->was_stopped) {

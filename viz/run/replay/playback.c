@@ -1,6 +1,7 @@
 #include "viz/run/replay/playback.h"
 
 #include "sim/base/memory.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/run/words/names.h"
 
 #include <inttypes.h>
@@ -95,7 +96,7 @@ struct playback *playback_new_with(const struct scenario *scenario, uint64_t tie
     struct playback *playback = memory_new(1, sizeof *playback);
     struct run_options options = {.tie_salt = tie_salt};
     playback->scenario = scenario;
-    playback->run = run_prepare(scenario, &options);
+    playback->run = evaluation_begin(scenario, &options, &evaluation_of_rows);
     playback->tracer = tracer_new(playback->run, 0, KEPT_TRANSITS);
     playback->checkpoint_gap = scenario->duration / (has_checkpoints ? MOST_CHECKPOINTS : 1) + 1;
     save_checkpoint(playback);

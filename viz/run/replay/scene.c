@@ -1,6 +1,7 @@
 #include "viz/run/replay/scene.h"
 
 #include "sim/base/memory.h"
+#include "sim/evaluate/evaluate.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -137,7 +138,7 @@ struct scene *scene_new(const struct scenario *scenario, uint64_t tie_salt, cons
     if (wish->span > memory) {
         from = wish->at > wish->span ? wish->at - wish->span : 0;
     }
-    scene->run = run_prepare(scenario, &options);
+    scene->run = evaluation_begin(scenario, &options, &evaluation_of_rows);
     scene->tracer = tracer_new(scene->run, from, KEPT_TRANSITS);
     if (wish->wants_slice) {
         const sim_time worded = (wish->span > 0 ? wish->span : 0) + SIM_SECOND;

@@ -1,6 +1,7 @@
 #include "viz/run/stage/key_story.h"
 
 #include "sim/check/relevance.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/machine/family.h"
 #include "sim/report/story/deed_story.h"
 #include "sim/run/words/names.h"
@@ -49,7 +50,7 @@ bool key_story_watch(struct key_story *story, const struct counterexample *it) {
     }
     struct run_options options = blame_options(story->run);
     options.keep |= KEEP_LOGS;
-    struct run *again = run_prepare(scenario, &options);
+    struct run *again = evaluation_begin(scenario, &options, &evaluation_of_rows);
     story->log = stage_log_new(again);
     story->log->has_only_key =
         post == NULL || relevance_without_result(post) == NULL; /* only its reply has a post's number */

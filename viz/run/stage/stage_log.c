@@ -1,6 +1,7 @@
 #include "viz/run/stage/stage_log.h"
 
 #include "sim/base/memory.h"
+#include "sim/evaluate/evaluate.h"
 
 #include <stdlib.h>
 
@@ -79,7 +80,8 @@ struct stage_log *stage_log_new(struct run *run) {
 }
 
 struct stage_log *stage_log_repeat(const struct run *run, uint64_t only_key) {
-    struct run *again = run_prepare(run->scenario, &(struct run_options){.tie_salt = run->options.tie_salt});
+    struct run *again =
+        evaluation_begin(run->scenario, &(struct run_options){.tie_salt = run->options.tie_salt}, &evaluation_of_rows);
     struct stage_log *log = stage_log_new(again);
     log->has_only_key = true;
     log->only_key = only_key;

@@ -1,5 +1,6 @@
 #include "viz/run/violation/silent_step.h"
 
+#include "sim/evaluate/evaluate.h"
 #include "viz/run/stage/stage_item.h"
 #include "viz/run/violation/blame.h"
 
@@ -48,7 +49,7 @@ static void look_at_cell(struct inspector *to, const struct stage_mark *mark) {
 
 static void begin_watch(struct watch *watch, const struct run *run, node_id node, uint64_t index) {
     const struct run_options options = blame_options(run);
-    struct run *again = run_prepare(run->scenario, &options);
+    struct run *again = evaluation_begin(run->scenario, &options, &evaluation_of_rows);
     *watch = (struct watch){
         .inspector = stage_inspector_of(again, look_at_cell), .again = again, .node = node, .index = index};
     watch->inspector.base.column = index;

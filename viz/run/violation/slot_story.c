@@ -1,5 +1,6 @@
 #include "viz/run/violation/slot_story.h"
 
+#include "sim/evaluate/evaluate.h"
 #include "sim/report/story/deed_story.h"
 #include "sim/run/words/names.h"
 #include "viz/run/violation/blame.h"
@@ -178,7 +179,7 @@ struct phrase slot_story_tell(const struct run *run, uint64_t number, sim_time u
     assert(run->scenario->system_count == 1);
     struct run_options options = blame_options(run);
     options.keep |= KEEP_LOGS;
-    struct run *again = run_prepare(run->scenario, &options);
+    struct run *again = evaluation_begin(run->scenario, &options, &evaluation_of_rows);
     struct slot slot = {.run = run};
     deeds_follow(again->cluster, 0, number);
     run_advance(again, until, UINT64_MAX);

@@ -385,9 +385,11 @@ static void skip_start_up(struct search *search, uint64_t seed) {
     struct scenario *idle = load_dial_turn(&search->dial, search->options->models, search->dial.least, seed, &errors);
     if (idle != NULL) {
         struct backlogs *none = NULL;
-        struct run *run = run_prepare(idle, &(struct run_options){.checks = CHECKS_NO_CLAIMS | CHECKS_DEFER_SOMETIMES,
-                                                                  .progress = on_progress,
-                                                                  .progress_context = (void *)&none});
+        struct run *run = evaluation_begin(idle,
+                                           &(struct run_options){.checks = CHECKS_NO_CLAIMS | CHECKS_DEFER_SOMETIMES,
+                                                                 .progress = on_progress,
+                                                                 .progress_context = (void *)&none},
+                                           &evaluation_of_rows);
         const sim_time ready = ready_at(run, longest);
         if (ready > counts_from + 1) {
             search->dial.warmup = ((2 * ready - begins) / SIM_MILLISECOND + 1) * SIM_MILLISECOND;
@@ -850,8 +852,8 @@ static bool has_requests(const struct search *search, uint64_t seed) {
     if (scenario == NULL) {
         return true; /* the search reports why */
     }
-    struct run *run =
-        run_prepare(scenario, &(struct run_options){.keep = KEEP_ONLY_METRICS, .checks = CHECKS_NO_CLAIMS});
+    struct run *run = evaluation_begin(
+        scenario, &(struct run_options){.keep = KEEP_ONLY_METRICS, .checks = CHECKS_NO_CLAIMS}, &evaluation_of_rows);
     bool has_asked = false;
     for (uint64_t events = 1; events > 0 && !has_asked && stop_signal() == 0;) {
         events = run_advance(run, scenario->duration, 1000);

@@ -1,6 +1,7 @@
 #include "sim/ext/capacity/study/feed_knee.h"
 
 #include "sim/analysis/load/load_dial.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/ext/capacity/study/feed_posts.h"
 #include "sim/host/stop.h"
 #include "sim/measure/systems/pending_items.h"
@@ -73,8 +74,8 @@ static struct trial run_briefly(const struct scenario *scenario, struct feed_pla
     if (it.scenario == NULL) {
         return it;
     }
-    struct run *run =
-        run_prepare(it.scenario, &(struct run_options){.keep = KEEP_ONLY_METRICS, .checks = CHECKS_NO_CLAIMS});
+    struct run *run = evaluation_begin(
+        it.scenario, &(struct run_options){.keep = KEEP_ONLY_METRICS, .checks = CHECKS_NO_CLAIMS}, &evaluation_of_rows);
     run_stop_judging(run);
     run_until(run, it.scenario->warmup);
     const struct backlog before = find_backlog(run);

@@ -2,6 +2,7 @@
 
 #include "sim/analysis/load/load_dial.h"
 #include "sim/base/memory.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/format/json.h"
 #include "sim/host/stop.h"
 #include "sim/report/design/load_words.h"
@@ -118,8 +119,8 @@ static struct short_run run_briefly(const struct knee_search *search, double loa
     if (it.scenario == NULL) {
         return it;
     }
-    struct run *run =
-        run_prepare(it.scenario, &(struct run_options){.keep = KEEP_ONLY_METRICS, .checks = CHECKS_NO_CLAIMS});
+    struct run *run = evaluation_begin(
+        it.scenario, &(struct run_options){.keep = KEEP_ONLY_METRICS, .checks = CHECKS_NO_CLAIMS}, &evaluation_of_rows);
     run_stop_judging(run);
     run_until(run, it.scenario->warmup);
     const double before = knee_count_unfinished(run);

@@ -2,6 +2,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/ext/explore/search/explore_internal.h"
 #include "sim/machine/inspect/own_invariants.h"
 
@@ -127,8 +128,9 @@ static struct explorer *explorer_new(const struct scenario *plain, const struct 
                                      struct explored *explored) {
     assert(plain->node_count <= EXPLORE_NODES);
     struct explorer *explorer = memory_new(1, sizeof *explorer);
-    explorer->run = run_prepare(
-        plain, &(struct run_options){.checks = CHECKS_NO_CLAIMS | CHECKS_ALL_LAWS, .stop_at_violation = true});
+    explorer->run = evaluation_begin(
+        plain, &(struct run_options){.checks = CHECKS_NO_CLAIMS | CHECKS_ALL_LAWS, .stop_at_violation = true},
+        &evaluation_of_rows);
     explorer->options = options;
     explorer->explored = explored;
     explorer->node_count = plain->node_count;

@@ -1,6 +1,7 @@
 /* Finds out which invariants an exploration can judge. */
 #include "sim/check/checks.h"
 #include "sim/check/own_checks.h"
+#include "sim/evaluate/evaluate.h"
 #include "sim/ext/explore/search/explore_internal.h"
 #include "sim/machine/laws/laws.h"
 
@@ -93,7 +94,8 @@ static bool claims_any(const struct system_config *config, uint32_t invariants) 
  * whether they do. */
 bool explore_can_judge(const struct scenario *scenario) {
     enum { PART = 1000, MOST = 200000 };
-    struct run *run = run_prepare(scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS});
+    struct run *run =
+        evaluation_begin(scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS}, &evaluation_of_rows);
     uint32_t invariants = run_judged_invariants(run);
     bool can = explore_has_own_invariants(scenario) ||
                explore_judges_history(scenario, &(struct explore_bounds){.operations = 2});

@@ -1,5 +1,6 @@
 #include "sim/ext/programs/command/paired_scenario.h"
 
+#include "sim/evaluate/evaluate.h"
 #include "sim/machine/fault/fault_kind.h"
 #include "sim/run/run.h"
 #include "sim/run/words/phrase.h"
@@ -256,7 +257,7 @@ static void share_faults(const struct scenario *given, struct paired_scenario *p
 static node_id find_leader(const struct scenario *model, uint64_t seed, sim_time at) {
     struct scenario seeded = *model;
     seeded.seed = seed;
-    struct run *run = run_prepare(&seeded, &(struct run_options){.checks = CHECKS_NO_CLAIMS});
+    struct run *run = evaluation_begin(&seeded, &(struct run_options){.checks = CHECKS_NO_CLAIMS}, &evaluation_of_rows);
     run_until(run, at);
     const node_id leader = cluster_leader(run->cluster, 0);
     run_free(run);

@@ -1,5 +1,6 @@
 #include "sim/ext/programs/search/calm_run.h"
 
+#include "sim/evaluate/evaluate.h"
 #include "sim/host/workers.h"
 #include "sim/machine/application.h"
 #include "sim/machine/outside.h"
@@ -111,8 +112,8 @@ static int work(void *context, uint64_t task, struct text *out) {
     struct calm_run calm = {0};
     (void)task;
     trial_watch();
-    struct run *run =
-        run_prepare(order->scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS, .linear_steps = 1});
+    struct run *run = evaluation_begin(
+        order->scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS, .linear_steps = 1}, &evaluation_of_rows);
     measure_start(run, order, &calm);
     if (calm.ready_at + step < order->until) {
         measure_load(run, order, &calm);

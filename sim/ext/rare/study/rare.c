@@ -1,5 +1,6 @@
 #include "sim/ext/rare/study/rare.h"
 
+#include "sim/evaluate/evaluate.h"
 #include "sim/run/branch.h"
 
 /* Stored in the world's memory, so that restoring the world restores it, too. */
@@ -94,8 +95,9 @@ static void explore(struct splitting *splitting, uint32_t level, uint32_t floor)
 }
 
 struct rare_result rare_run(const struct scenario *scenario, const struct rare_plan *plan) {
-    struct splitting splitting = {.plan = plan,
-                                  .run = run_prepare(scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS})};
+    struct splitting splitting = {
+        .plan = plan,
+        .run = evaluation_begin(scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS}, &evaluation_of_rows)};
     struct run *run = splitting.run;
     struct danger *danger = arena_alloc(world_state(run->world), sizeof *danger);
     danger->world = run->world;
