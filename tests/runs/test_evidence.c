@@ -23,13 +23,17 @@ static void tear_down(void) {
     scenario_free(scenario);
 }
 
-static const struct check_result *result_of(const char *name) {
+static const struct run_check *row_of(const char *name) {
     for (uint32_t i = 0; i < run->result->check_count; i++) {
         if (strcmp(run->result->checks[i].name, name) == 0) {
-            return &run->result->checks[i].result;
+            return &run->result->checks[i];
         }
     }
     ck_abort_msg("%s was not judged", name);
+}
+
+static const struct check_result *result_of(const char *name) {
+    return &row_of(name)->result;
 }
 
 static void expect(const char *name, enum verdict verdict, const char *words) {
@@ -76,7 +80,8 @@ END_TEST
 
 START_TEST(data_that_may_be_in_another_system_is_not_judged) {
     execute(BEHIND(FRONT("'servers': 'one', 'high_keys': 'two'", "'high_keys': 5"), "two"));
-    expect("linearizable", VERDICT_INCONCLUSIVE, "it is unknown which clients share data");
+    expect("linearizable", VERDICT_INCONCLUSIVE, "");
+    ck_assert_int_eq(row_of("linearizable")->reason.code, REASON_UNCLEAR_SHARING);
     ck_assert_int_eq(result_verdict(run->result), VERDICT_INCONCLUSIVE);
 }
 END_TEST
@@ -206,7 +211,8 @@ START_TEST(writes_alone_prove_no_consistency) {
     execute("{'title': 't', 'defaults': 'textbook', 'duration': '5s', 'systems': {'store': {'model': 'raft', 'nodes': "
             "3}}, 'workload': {'kind':"
             " 'kv', 'mix': {'write': 1}}, 'expect': [{'check': 'linearizable'}, {'check': 'no-lost-writes'}]}");
-    expect("linearizable", VERDICT_INCONCLUSIVE, "there was nothing to judge");
+    expect("linearizable", VERDICT_INCONCLUSIVE, "");
+    ck_assert_int_eq(row_of("linearizable")->reason.code, REASON_NO_CHANCE);
     expect("no-lost-writes", VERDICT_HOLDS, "");
 }
 END_TEST

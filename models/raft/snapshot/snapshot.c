@@ -42,14 +42,16 @@ void rf_release_snapshot(struct node *node, struct rf_snapshot *snapshot) {
 
 /* ---- Taking a snapshot ---- */
 
-/* The sync of the log that the snapshot has to wait for. */
+/* The sync of the log that the snapshot has to wait for. Only a bug can have truncated its last entry. */
 static disk_ticket covered_ticket(const struct raft *raft) {
-    return raft->is_installing ? raft->log_ticket : rf_ticket_at(raft, raft->snapshot->position.index);
+    const uint64_t index = raft->snapshot->position.index;
+    return raft->is_installing || index > rf_last_index(raft) ? raft->log_ticket : rf_ticket_at(raft, index);
 }
 
 /* State and position are one record, so that no crash can keep one without the other. A database has the state
  * on disk already, so a node that has one does not write the values again. */
 static void save(struct node *node, struct raft *raft) {
+    rf_assert_sound(node, raft->is_installing || raft->snapshot->position.index <= rf_last_index(raft));
     rf_assert_sound(node, node_disk_done(node, covered_ticket(raft)));
     node_write_needs(node, "writes a snapshot", "its term", raft->ballot.ticket);
     node_write_needs(node, "writes a snapshot", "the log that it covers", covered_ticket(raft));
