@@ -13,14 +13,14 @@
 static const char unconfirmed_effect[] = "this run lacks the effect, and the unchanged one did not run";
 
 /* Templates (template.h). The first figure chooses between singular and plural, and add_field has the fields. */
+/* NOLINTBEGIN(bugprone-suspicious-missing-comma): each element has a designator */
 static const char *const sentences[REASON_CODES] = {
     [REASON_NONE] = "",
     [REASON_QUOTED] = "{name}",
     [REASON_NO_CHANCE] = "there was nothing to judge: no {name}{remedy}",
     [REASON_NO_VERDICT] = "no verdict was reached",
-    [REASON_UNCLEAR_SHARING] =
-        ("these operations use several systems, and other clients also use one of them, so it is "
-         "unknown which clients share data"),
+    [REASON_UNCLEAR_SHARING] = "these operations use several systems, and other clients also use one of them, so it is "
+                               "unknown which clients share data",
     [REASON_MAY_BE_OUTDATED] = "a value may have been outdated for up to {value}: " STALE_CEILING_REASON,
     [REASON_WEAK_READS] =
         "the settings allow stale reads, and constant delays can hide them: add a fault or a \"jitter\"",
@@ -108,6 +108,7 @@ static const char *const sentences[REASON_CODES] = {
     [REASON_NO_WORKLOAD] = "the scenario has no clients",
     [REASON_ANSWERS_UNJUDGED] = "no check judged the answers",
 };
+/* NOLINTEND(bugprone-suspicious-missing-comma) */
 
 static struct phrase unfinished_words(const struct reason *reason) {
     if (reason->figures[0] == 0) {
