@@ -17,7 +17,7 @@ struct suspected_cause {
     enum suspected_cause_kind kind;
     const struct fault_occurrence *fault; /* for SUSPECTED_FAULT */
     const struct fault_occurrence *also;  /* another fault that is needed too; may be NULL */
-    double rate;                          /* of a phase: times the usual; of the load: requests a second */
+    double rate;                          /* a phase's factor, or the load's requests a second */
     sim_time at;                          /* for SUSPECTED_TIME */
     bool is_unproven; /* no rerun has shown that the fault is needed and enough, so the words only say "after" */
 };

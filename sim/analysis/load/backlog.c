@@ -440,7 +440,7 @@ static bool do_waits_grow(const struct backlogs *backlogs, const struct calm *ca
     return (late_s / late) / (early_s / early) - 1 >= (late / early - 1) / 2;
 }
 
-/* Of all items, even if only a share of them is judged. */
+/* The growth of all items, even if only a share of them is judged. */
 static double whole_growth(const struct run *run, enum gauge_kind kind, uint32_t index, double growth) {
     const bool is_sampled =
         kind == GAUGE_MESSAGES || (kind == GAUGE_TABLE && run->scenario->services.tables[index].is_topic);
