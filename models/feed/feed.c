@@ -234,6 +234,7 @@ static const char *const rare_states[] = {
 
 static const struct model_trait traits[] = {
     {TRAIT_TIMESTAMPS, NULL, NULL},
+    {TRAIT_BEARS_STALE_READS, NULL, NULL},
     {TRAIT_MAIN, "fanout", NULL},
     {TRAIT_MAIN, "threshold", "fanout=hybrid"},
     {TRAIT_MAIN, "workers", NULL},

@@ -116,7 +116,7 @@ static void on_taken(struct node *node, struct leader_node *ld) {
     if (ld->role == LEADER_LEADER && has_list) {
         call(node, ld, (struct request){.kind = OP_READ}, READ_LIST);
     } else if (ld->role == LEADER_LEADER) {
-        node_arm(node, LEADER_TIMER_RENEW, leader_params(node)->renew_every);
+        node_arm_periodic(node, LEADER_TIMER_RENEW, leader_params(node)->renew_every);
     } else if (!has_list) {
         leader_stand(node, ld, false);
     } else if (leader_is_listed(ld, ld->self)) {
@@ -133,7 +133,7 @@ static void plan_renewal(struct node *node, const struct leader_node *ld) {
     const bool is_soon = leader_is_listing(ld) && params->heartbeat < params->renew_every;
     const sim_time wait =
         ld->lease.renewed_at + (is_soon ? params->heartbeat : params->renew_every) - node_monotonic(node);
-    node_arm(node, LEADER_TIMER_RENEW, wait > 0 ? wait : 0);
+    node_arm_periodic(node, LEADER_TIMER_RENEW, wait > 0 ? wait : 0);
 }
 
 static void on_list_read(struct node *node, struct leader_node *ld, const struct reply *reply) {

@@ -176,7 +176,7 @@ void leader_heartbeat(struct node *node, struct leader_node *ld) {
         return;
     }
     leader_ship(node, ld, true);
-    node_arm(node, LEADER_TIMER_HEARTBEAT, params->heartbeat);
+    node_arm_periodic(node, LEADER_TIMER_HEARTBEAT, params->heartbeat);
 }
 
 /* ---- Replies ---- */

@@ -31,7 +31,7 @@ void lg_broker_boot(struct node *node, struct lg_node *lg) {
             partition->records = node_alloc(node, partition->capacity * sizeof *partition->records);
         }
     }
-    node_arm(node, LG_TIMER_REPLICAS, params->replica_lag / 2);
+    node_arm_periodic(node, LG_TIMER_REPLICAS, params->replica_lag / 2);
     node_arm(node, LG_TIMER_FOLLOW, params->request_timeout);
 }
 

@@ -30,8 +30,8 @@ static void boot(struct node *node, struct lg_node *lg, bool is_first) {
     }
     if (lg->is_broker) {
         lg_broker_boot(node, lg);
-        node_arm(node, LG_TIMER_GROUPS, lg_beat_interval(params));
-        node_arm(node, LG_TIMER_CLEAN, params->clean_every);
+        node_arm_periodic(node, LG_TIMER_GROUPS, lg_beat_interval(params));
+        node_arm_periodic(node, LG_TIMER_CLEAN, params->clean_every);
     }
 }
 

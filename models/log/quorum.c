@@ -99,7 +99,7 @@ static void become_controller(struct node *node, struct lg_node *lg) {
     lg_take_control(node, lg);
     quorum->is_changed = true;
     lg_publish(node, lg);
-    node_arm(node, LG_TIMER_CONTROLLER, lg_params(node)->heartbeat);
+    node_arm_periodic(node, LG_TIMER_CONTROLLER, lg_params(node)->heartbeat);
 }
 
 /* ---- Elections ---- */

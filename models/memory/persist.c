@@ -98,7 +98,7 @@ void memory_write_change(struct node *node, struct memory_node *mem, const struc
         }
         mem->unwritten[mem->unwritten_count++] = *change;
         if (!node_is_armed(node, MEMORY_TIMER_SYNC)) {
-            node_arm(node, MEMORY_TIMER_SYNC, SIM_SECOND);
+            node_arm_periodic(node, MEMORY_TIMER_SYNC, SIM_SECOND);
         }
     }
     const bool is_long = mem->log_length >= LEAST_LENGTH || mem->log_bytes >= LEAST_BYTES;

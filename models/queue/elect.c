@@ -86,7 +86,7 @@ static void become_leader(struct node *node, struct mq_node *mq) {
     publish_role(node, mq);
     node_cancel(node, MQ_TIMER_ELECTION);
     mq_propose(node, mq, &(struct mq_entry){.kind = MQ_BEGIN}); /* Raft 5.4.2: this entry commits the earlier ones */
-    node_arm(node, MQ_TIMER_HEARTBEAT, heartbeat);
+    node_arm_periodic(node, MQ_TIMER_HEARTBEAT, heartbeat);
     node_arm(node, MQ_TIMER_MEASURE, 0);
 }
 

@@ -27,7 +27,7 @@ static void boot(struct node *node, struct quorum *quorum) {
     if (params->anti_entropy > 0) {
         node_arm(node, QUORUM_TIMER_SYNC, node_draw(node, QUORUM_STREAM_PEER, 0, params->anti_entropy));
     }
-    node_arm(node, QUORUM_TIMER_PURGE, params->tombstone_grace / 4 + 1);
+    node_arm_periodic(node, QUORUM_TIMER_PURGE, params->tombstone_grace / 4 + 1);
     quorum_begin_pings(node, quorum);
 }
 
@@ -311,6 +311,8 @@ static const struct model_trait traits[] = {
     {TRAIT_TIMESTAMPS, "timestamps", "versions=last_write timestamps=client"},
     {TRAIT_TIMESTAMPS, NULL, "versions=siblings"},
     {TRAIT_SKEW_BOUND, "tombstone_grace", NULL},
+    {TRAIT_LOCAL_SESSIONS, NULL, "read_level=local_quorum write_level=local_quorum"},
+    {TRAIT_IGNORED_BY_SETS, "versions", "versions=last_write"},
     {TRAIT_MAIN, "r", "read_level=counts"},
     {TRAIT_MAIN, "read_level", "read_level=one|quorum|all|local_quorum|each_quorum"},
     {TRAIT_MAIN, "w", "write_level=counts"},

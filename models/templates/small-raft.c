@@ -146,7 +146,7 @@ static void replicate(struct node *node, struct raft *raft) {
             send_entries(node, raft, peer);
         }
     }
-    node_arm(node, TIMER_HEARTBEAT, ((const struct params *)node_params(node))->heartbeat);
+    node_arm_periodic(node, TIMER_HEARTBEAT, ((const struct params *)node_params(node))->heartbeat);
     advance_commit(node, raft);
 }
 

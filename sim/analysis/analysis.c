@@ -86,6 +86,10 @@ void analysis_free(struct analysis *analysis) {
     free(analysis);
 }
 
+bool analysis_has_ended(const struct analysis *analysis) {
+    return analysis->table == nullptr;
+}
+
 bool analysis_has_control(const struct analysis *analysis) {
     return analysis->control.backlogs != nullptr;
 }

@@ -32,6 +32,7 @@ void analysis_take_run(struct analysis *analysis); /* when it has ended. Its con
 void analysis_end(struct analysis *analysis);      /* this may ask for reruns */
 void analysis_free(struct analysis *analysis);     /* at any time */
 
+bool analysis_has_ended(const struct analysis *analysis);
 bool analysis_has_control(const struct analysis *analysis);
 double analysis_cost_of(const struct run *run); /* of a million operations, in any measured run; 0: no prices */
 

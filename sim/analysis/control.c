@@ -68,6 +68,9 @@ struct backlog_trouble control_compare_backlogs(const struct control *control, c
         const bool is_unsure = in_control == BACKLOG_UNKNOWN && !growth.is_clear;
         return (struct backlog_trouble){control->growth, grows || has_half, true, is_unsure};
     }
+    if (growth.worked_off_at > 0) {
+        return (struct backlog_trouble){.growth = growth};
+    }
     if (grows && control->backlogs != NULL) {
         const double usual = backlogs_last_level(control->backlogs, &growth); /* it varies by about its root */
         if (backlogs_last_level(own, &growth) <= usual + sqrt(usual)) {

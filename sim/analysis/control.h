@@ -38,7 +38,7 @@ enum control_obstacle {
 };
 
 struct backlog_trouble {
-    struct backlog_growth growth; /* if it is in one of the two runs */
+    struct backlog_growth growth; /* if it is in one of the two runs, or was worked off */
     bool is_in_run, is_in_control;
     bool is_unsure; /* it may only wander, or fill up */
 };

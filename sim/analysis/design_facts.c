@@ -2,6 +2,7 @@
 
 #include "sim/analysis/weak_reads.h"
 #include "sim/machine/family.h"
+#include "sim/run/checks/assumptions.h"
 #include "sim/run/checks/claimed.h"
 #include "sim/run/setting.h"
 #include "sim/scenario/model_traits.h"
@@ -151,4 +152,31 @@ const struct product *system_product(const struct scenario *scenario, const stru
     }
     cJSON_Delete(written);
     return product;
+}
+
+bool claim_has_condition(const struct scenario *scenario, const struct check *check, uint32_t system,
+                         enum claim_condition condition) {
+    const struct scenario calm =
+        scenario_without_faults(scenario); /* a fault may end the guarantee, but not its condition */
+    const bool is_of_freshness =
+        check_implies(check_find("linearizable"), check->name) || text_is_same(check->name, "strict-serializable");
+    switch (condition) {
+    case CONDITION_OF_CLOCKS:
+        return is_of_freshness && freshness_needs_clocks(&calm, &scenario->systems[system]);
+    case CONDITION_OF_DEPENDENCIES:
+        return assumption_of_dependencies_is_broken(scenario, system);
+    case CONDITION_OF_CLIENTS:
+        return assumption_of_clients_is_broken(scenario, check);
+    default:
+        return claimed_only_within_region(&calm, system, check->name);
+    }
+}
+
+bool claim_is_regional(const struct scenario *scenario, const char *check) {
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        if (claim_has_condition(scenario, check_find(check), scenario->workloads[i].target, CONDITION_OF_REGION)) {
+            return true;
+        }
+    }
+    return false;
 }

@@ -2,6 +2,7 @@
 #ifndef SIM_ANALYSIS_DESIGN_FACTS_H
 #define SIM_ANALYSIS_DESIGN_FACTS_H
 
+#include "sim/check/checks.h"
 #include "sim/scenario/product/product.h"
 #include "sim/scenario/scenario.h"
 
@@ -33,5 +34,17 @@ sim_time system_time_parameter(const struct system_config *system, const char *n
 const struct product *system_product(const struct scenario *scenario, const struct system_config *system, char *name);
 
 bool system_claims_fresh_reads(const struct scenario *scenario);
+
+/* What a guarantee relies on, beyond the faults that it covers. */
+enum claim_condition {
+    CONDITION_OF_CLOCKS,
+    CONDITION_OF_DEPENDENCIES,
+    CONDITION_OF_CLIENTS,
+    CONDITION_OF_REGION,
+    CLAIM_CONDITIONS
+};
+bool claim_has_condition(const struct scenario *scenario, const struct check *check, uint32_t system,
+                         enum claim_condition condition);
+bool claim_is_regional(const struct scenario *scenario, const char *check); /* for the clients of some workload */
 
 #endif

@@ -1,11 +1,23 @@
 #include "sim/analysis/product_gaps.h"
 
 #include "sim/measure/clients/loss.h"
+#include "sim/measure/direction.h"
+#include "sim/measure/metric.h"
+#include "sim/measure/metric_name.h"
 #include "sim/measure/time/interval.h"
 #include "sim/scenario/model_traits.h"
 
 #include <assert.h>
 #include <math.h>
+
+/* What these do to the metrics of a window. Times of requests are weighted by their share. */
+struct gap_outages {
+    uint32_t count;
+    double longest_s, total_s; /* of those that hold up all requests */
+    double failing_s;          /* in which requests fail */
+    double slow_s;             /* in which requests begin that wait longer than `allowed_s` */
+    double recovery_s;         /* the time from the first fault until all is served again */
+};
 
 static double seconds_within(const struct window *window, struct interval time) {
     return (double)window_length_within(window, time) / 1e9;
@@ -104,8 +116,9 @@ static void add_outage(struct gap_outages *outages, struct gap_outage outage, co
     outages->recovery_s = fmax(outages->recovery_s, recovery_s);
 }
 
-struct gap_outages gaps_measure_outages(const struct run *run, struct open_gap gap, const struct window *window,
-                                        double allowed_s, double recovered_s) {
+/* `recovered_s` is the time from the first fault until all is served again, in the model. */
+static struct gap_outages measure_outages(const struct run *run, struct open_gap gap, const struct window *window,
+                                          double allowed_s, double recovered_s) {
     const struct system_config *system = gap.system;
     const struct product_harm *harm = gap.harm;
     struct gap_outages outages = {0};
@@ -133,4 +146,94 @@ sim_time gaps_first_outage(const struct run *run, struct open_gap gap) {
         first = outage.share > 0 && outage.time.from < first ? outage.time.from : first;
     }
     return first;
+}
+
+/* ---- Figures ---- */
+
+static bool is_at_work(const struct run *run, struct open_gap gap) {
+    return !gap.harm->stays_down || gaps_first_outage(run, gap) != SIM_NEVER;
+}
+
+bool gaps_can_turn_check(const struct run *run, struct open_gap gap, const char *check) {
+    return gap.harm->turns != nullptr && text_has_word(gap.harm->turns, check) && is_at_work(run, gap);
+}
+
+/* For a harm that names the metrics that it turns. */
+static double move_named(const struct run *run, struct open_gap gap, const char *metric, double value) {
+    const struct product_harm *harm = gap.harm;
+    if (!metric_has_word(metric, harm->turns_metrics) || !is_at_work(run, gap)) {
+        return value;
+    }
+    const bool lowers = metric_more_is_better(metric) != harm->is_benefit;
+    if (harm->longer > 0 && metric_unit(metric) == UNIT_SECONDS) {
+        return lowers ? fmax(value - (double)harm->longer / 1e9, 0) : value + (double)harm->longer / 1e9;
+    }
+    return lowers ? 0 : metric_unit(metric) == UNIT_SHARE ? 1 : (double)INFINITY;
+}
+
+/* The wait that the outages give to the slowest share `tail` of the requests, in seconds; 0: they hold up fewer. */
+static double wait_at_tail(const struct run *run, struct open_gap gap, const struct window *window, double window_s,
+                           double tail) {
+    constexpr int halvings = 40;
+    double low = 0, high = window_s;
+    for (int i = 0; i < halvings; i++) {
+        const double middle = (low + high) / 2;
+        *(measure_outages(run, gap, window, middle, 0).slow_s / window_s > tail ? &low : &high) = middle;
+    }
+    return low;
+}
+
+/* The mean of the waits over all requests. The share that waits for longer is convex, so trapezoids overstate it. */
+static double mean_wait(const struct run *run, struct open_gap gap, const struct window *window, double window_s) {
+    constexpr int steps = 32;
+    const double step_s = wait_at_tail(run, gap, window, window_s, 0) / steps;
+    double sum_s = 0;
+    for (int i = 0; i < steps; i++) {
+        sum_s += (i == 0 ? 0.5 : 1) * step_s * measure_outages(run, gap, window, i * step_s, 0).slow_s / window_s;
+    }
+    return sum_s;
+}
+
+static double move_wait(const struct run *run, struct open_gap gap, struct metric_name name,
+                        const struct window *window, double window_s, double value) {
+    const bool is_mean = name.last == METRIC_MEAN;
+    const double wait_s =
+        is_mean ? mean_wait(run, gap, window, window_s) : wait_at_tail(run, gap, window, window_s, name.tail);
+    if (gap.harm->is_benefit) {
+        return wait_s > 0 ? 0 : value;
+    }
+    return is_mean ? value + wait_s : fmax(value, wait_s);
+}
+
+double gaps_move_figure(const struct run *run, struct open_gap gap, const char *metric, const struct window *window,
+                        double value) {
+    const struct product_harm *harm = gap.harm;
+    if (harm->turns != nullptr) {
+        return move_named(run, gap, metric, value);
+    }
+    const struct metric_name name = metric_name_of(metric);
+    const bool stops_reads = harm->longer > 0 || harm->client_wait > 0 || harm->stays_down;
+    const double window_s = seconds_within(window, (struct interval){0, run->ended});
+    if (window_s == 0 || (!stops_reads && metric_has_word(metric, METRIC_READ))) {
+        return value;
+    }
+    const struct gap_outages outages = measure_outages(run, gap, window, 0, value);
+    const double sign = harm->is_benefit ? -1 : 1;
+    if ((name.words & METRIC_AVAILABILITY) != 0) {
+        const double lost_s = text_is_same(name.whole, "availability") ? outages.total_s : outages.failing_s;
+        return fmin(fmax(value - sign * lost_s / window_s, 0), 1);
+    }
+    if ((name.words & METRIC_OUTAGE) != 0) {
+        const bool only_lengthens = harm->longer > 0 && value > 0;
+        const double change = (name.words & METRIC_COUNT) != 0   ? (only_lengthens ? 0 : outages.count)
+                              : (name.words & METRIC_TOTAL) != 0 ? outages.total_s
+                                                                 : outages.longest_s;
+        return fmax(value + sign * change, 0);
+    }
+    if (expectation_is_rto(&(struct expectation){.kind = EXPECT_METRIC, .subject = metric})) {
+        return harm->is_benefit && outages.recovery_s > 0 ? 0 : fmax(value, outages.recovery_s);
+    }
+    const bool is_of_waits =
+        (name.words & (METRIC_LATENCY | METRIC_DELIVERY)) != 0 && metric_unit(metric) == UNIT_SECONDS;
+    return is_of_waits && outages.slow_s > 0 ? move_wait(run, gap, name, window, window_s, value) : value;
 }

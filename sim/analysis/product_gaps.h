@@ -28,17 +28,10 @@ const struct open_gap *gaps_list_open(const struct run *run);
 
 /* ---- gap_outages.c: the times in which the product would not serve, although its model does; or the reverse ---- */
 
-/* What these do to the metrics of a window. Times of requests are weighted by their share. */
-struct gap_outages {
-    uint32_t count;
-    double longest_s, total_s; /* of those that hold up all requests */
-    double failing_s;          /* in which requests fail */
-    double slow_s;             /* in which requests begin that wait longer than `allowed_s` */
-    double recovery_s;         /* the time from the first fault until all is served again */
-};
-/* `recovered_s` is that last time in the model. */
-struct gap_outages gaps_measure_outages(const struct run *run, struct open_gap gap, const struct window *window,
-                                        double allowed_s, double recovered_s);
+/* How far the gap can take a metric from `value`: to the worse side, or to the better one for a benefit. */
+double gaps_move_figure(const struct run *run, struct open_gap gap, const char *metric, const struct window *window,
+                        double value);
+bool gaps_can_turn_check(const struct run *run, struct open_gap gap, const char *check);
 sim_time gaps_first_outage(const struct run *run, struct open_gap gap); /* SIM_NEVER: it has none */
 
 /* ---- For gap_outages.c ---- */

@@ -310,11 +310,15 @@ static struct interval active_time(const struct scenario *scenario) {
 }
 
 struct utilisation_watch *utilisation_begin(const struct run *run, uint32_t most_looks) {
+    return utilisation_begin_in(run, active_time(run->scenario), most_looks);
+}
+
+struct utilisation_watch *utilisation_begin_in(const struct run *run, struct interval time, uint32_t most_looks) {
     struct utilisation_watch *watch = memory_new(1, sizeof *watch);
     const uint32_t affordable = MOST_NODE_LOOKS / cluster_node_count(run->cluster);
     watch->scenario = run->scenario;
     watch->cluster = run->cluster;
-    watch->active = active_time(run->scenario);
+    watch->active = time;
     watch->looks = affordable < most_looks ? affordable : most_looks;
     if (watch->looks < LEAST_LOOKS) {
         watch->looks = LEAST_LOOKS;

@@ -55,6 +55,7 @@ enum { UTILISATION_MOST_LOOKS = 2000 };
  * utilisation_next. utilisation_end frees the watch. Its result is empty if the run ended before the last step. */
 struct utilisation_watch;
 struct utilisation_watch *utilisation_begin(const struct run *run, uint32_t most_looks);
+struct utilisation_watch *utilisation_begin_in(const struct run *run, struct interval time, uint32_t most_looks);
 sim_time utilisation_next(const struct utilisation_watch *watch); /* SIM_NEVER: all steps are done */
 void utilisation_step(struct utilisation_watch *watch);
 struct utilisation utilisation_end(struct utilisation_watch *watch);

@@ -30,7 +30,8 @@ enum draw_purpose {
     DRAW_SWARM,    /* changes that a hunt makes to a scenario */
     DRAW_SYSTEM,   /* data that all nodes of a system share */
     DRAW_CONSUMER, /* a message consumer's work and crashes */
-    DRAW_DISK_READ
+    DRAW_DISK_READ,
+    DRAW_PHASE /* of periodic timers */
 };
 
 struct draw {

@@ -21,6 +21,7 @@ struct calls {
     uint32_t *free_slots;
     uint32_t free_count, free_capacity;
     bool may_duplicate;
+    uint64_t late_successes;
     node_id *first_leaders; /* by system: the leader that callers know when they start; NODE_NONE: none so far */
 };
 
@@ -423,6 +424,11 @@ static node_id node_after(const struct calls *calls, struct call *call) {
     return next;
 }
 
+/* The node has run the transaction, so it is the right one, and another node would only lead back to it. */
+static bool is_aborted(const struct call *call) {
+    return call->reason == REASON_CONFLICT || call->reason == REASON_DEADLOCK || call->reason == REASON_LOCKED;
+}
+
 /* Handles an attempt that failed without a result. */
 static void try_again(struct calls *calls, uint32_t slot) {
     struct call *call = calls->pool[slot];
@@ -442,7 +448,7 @@ static void try_again(struct calls *calls, uint32_t slot) {
     call->state = CALL_WAITING;
     const bool may_be_lost =
         caller->policy->retries.nearest_again && call->reason == REASON_TIMEOUT && !down_nodes_has(caller, call->asked);
-    if (!may_be_lost || !route_forgives_nearest(&caller->route, call->asked)) {
+    if (!is_aborted(call) && (!may_be_lost || !route_forgives_nearest(&caller->route, call->asked))) {
         call->asked = node_after(calls, call);
     }
     timer_arm(calls->world, &call->attempt, world_now(calls->world) + wait);
@@ -570,6 +576,7 @@ void call_answered(struct calls *calls, node_id endpoint, const struct reply *re
     fetch_call(calls, reply->call);
     uint32_t slot = call_find(calls, endpoint, reply->call);
     if (slot == UINT32_MAX) {
+        calls->late_successes += reply->status == REPLY_OK;
         return; /* the call has ended meanwhile */
     }
     struct call *call = calls->pool[slot];
@@ -581,6 +588,7 @@ void call_answered(struct calls *calls, node_id endpoint, const struct reply *re
     if (reply->status == REPLY_OK && !is_given_up) {
         succeed(calls, slot, reply);
     } else if (!is_current) {
+        calls->late_successes += reply->status == REPLY_OK;
         call->may_be_done = call->may_be_done || reply->status == REPLY_UNKNOWN || reply->status == REPLY_OK;
     } else if (reply->status == REPLY_REDIRECT) {
         follow_redirect(calls, slot, reply);
@@ -596,6 +604,10 @@ void call_answered(struct calls *calls, node_id endpoint, const struct reply *re
         }
         try_again(calls, slot);
     }
+}
+
+uint64_t calls_late_successes(const struct calls *calls) {
+    return calls->late_successes;
 }
 
 static void on_client_reply(void *context, node_id client, const struct reply *reply) {

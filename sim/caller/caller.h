@@ -97,6 +97,8 @@ struct cluster *calls_cluster(const struct calls *calls);
 uint32_t calls_count(const struct calls *calls);                 /* number of slots, free ones included */
 struct call *calls_at(const struct calls *calls, uint32_t slot); /* its address never changes */
 
+uint64_t calls_late_successes(const struct calls *calls); /* replies that came after their callers had given up */
+
 uint32_t call_take(struct calls *calls, struct caller *caller);  /* returns a slot */
 void call_plan(struct calls *calls, uint32_t slot, sim_time at); /* calls owner->due at that time */
 /* The slot's request, index and is_named must be set. `first`: the node to call first; NODE_NONE: the route chooses. */

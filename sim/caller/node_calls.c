@@ -3,6 +3,8 @@
 #include "sim/base/hash.h"
 #include "sim/machine/operation.h"
 
+#include <assert.h>
+
 /* An index of a node's calls to one dependency, by the request on whose behalf they were made. It is built when the
  * first request is cancelled. Calls that have ended stay in it until it is full; then it is rebuilt from the open
  * calls. */
@@ -33,6 +35,7 @@ struct node_calls {
     struct call_owner owner;
     struct user **users; /* by node: an array with one element per dependency; NULL: the node has no dependencies */
     uint32_t serial;
+    struct node_call_watcher watcher;
 };
 
 /* The timeout if neither the scenario nor a client sets one. */
@@ -216,6 +219,9 @@ static void count(struct node_call_counts *counts, const struct call *call, enum
 static void on_end(void *context, const struct call *call, const struct reply *reply) {
     const struct node_calls *node_calls = context;
     count(&user_of(call->caller)->counts, call, reply->status);
+    if (node_calls->watcher.ended != nullptr) {
+        node_calls->watcher.ended(node_calls->watcher.context, call->index, call->attempts, reply);
+    }
     struct reply answer = *reply;
     struct request request = call->request;
     answer.call = call->tag;
@@ -269,6 +275,17 @@ struct node_call_counts node_calls_counts(const struct cluster *cluster, uint32_
         sum.open += count_open(node_calls, user);
     }
     return sum;
+}
+
+void node_calls_watch(struct cluster *cluster, struct node_call_watcher watcher) {
+    struct node_calls *node_calls = cluster_call_hooks(cluster)->context;
+    assert(node_calls != nullptr && node_calls->serial == 0);
+    node_calls->watcher = watcher;
+}
+
+uint64_t node_calls_late_successes(const struct cluster *cluster) {
+    const struct node_calls *node_calls = cluster_call_hooks(cluster)->context;
+    return node_calls != nullptr ? calls_late_successes(node_calls->calls) : 0;
 }
 
 uint32_t node_calls_connections(const struct cluster *cluster, node_id node, uint32_t use) {
@@ -334,6 +351,10 @@ static uint64_t start_call(struct node *node, uint32_t use, node_id first, const
         left = travelling < left ? travelling : left;
     } else if (left == SIM_NEVER) {
         left = own_patience;
+    }
+    if (node_calls->watcher.began != nullptr) {
+        const uint32_t system = cluster_system_of(cluster_of(node), user->caller.route.first);
+        node_calls->watcher.began(node_calls->watcher.context, call->index, system, &call->request);
     }
     call->has_own_deadline = left == user->caller.policy->deadline;
     call_begin(node_calls->calls, slot, now + left, first);

@@ -17,6 +17,16 @@ struct node_call_counts node_calls_counts(const struct cluster *cluster, uint32_
 /* The connections of the node's pool for a dependency that are in use at this moment. */
 uint32_t node_calls_connections(const struct cluster *cluster, node_id node, uint32_t use);
 
+/* Hears of each call that a node begins, and of its end, unless the node drops it or crashes. Calls have the numbers 0,
+ * 1, 2 and so on. */
+struct node_call_watcher {
+    void *context;
+    void (*began)(void *context, uint32_t number, uint32_t system, const struct request *request); /* the called one */
+    void (*ended)(void *context, uint32_t number, uint32_t attempts, const struct reply *reply);
+};
+void node_calls_watch(struct cluster *cluster, struct node_call_watcher watcher);
+uint64_t node_calls_late_successes(const struct cluster *cluster); /* calls_late_successes, also of clients */
+
 /* Lets nodes make calls. Call it before cluster_start. */
 void node_calls_new(struct calls *calls);
 

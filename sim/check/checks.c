@@ -317,6 +317,8 @@ static bool judge_littles_law(const struct check_question *question, struct chec
 
 const struct check built_in_checks[] = {
     {.name = "linearizable",
+     .implies = "sequential bounded-staleness fresh-reads read-your-writes monotonic-reads monotonic-writes "
+                "writes-follow-reads",
      .met = "every read sees the latest write",
      .missed = "a read does not see the latest write",
      .chance = WRITTEN_KEY,
@@ -603,6 +605,7 @@ const struct check built_in_checks[] = {
      .evidence = CHECK_MACHINES,
      .is_always = true},
     {.name = "sequential",
+     .implies = "sequential-per-key causal-memory causal-convergence",
      .met = "all clients see one order of events",
      .missed = "clients see events in different orders",
      .chance = WRITTEN_KEY,
@@ -630,6 +633,7 @@ const struct check built_in_checks[] = {
      .variant = CONSISTENCY_CAUSAL,
      OF_HISTORY},
     {.name = "causal-memory",
+     .implies = "causal",
      .met = "each client sees causes before effects",
      .missed = "a client sees an effect before its cause",
      .chance = WRITTEN_KEY,
@@ -639,6 +643,7 @@ const struct check built_in_checks[] = {
      .variant = CONSISTENCY_CAUSAL_MEMORY,
      OF_HISTORY},
     {.name = "causal-convergence",
+     .implies = "causal",
      .met = "clients see causes first, and agree in the end",
      .missed = "clients disagree about the order of writes",
      .chance = WRITTEN_KEY,
@@ -898,21 +903,25 @@ const struct check built_in_checks[] = {
      .meaning = "Transactions that write the same keys write them in the same order",
      OF_TRANSACTIONS},
     {.name = "read-committed",
+     .implies = "read-uncommitted",
      .met = "transactions read only committed data",
      .missed = "a transaction reads uncommitted data",
      .meaning = "Transactions only read committed values",
      OF_TRANSACTIONS},
     {.name = "snapshot-isolation",
+     .implies = "read-committed",
      .met = "each transaction sees one snapshot",
      .missed = "a transaction misses another one's update",
      .meaning = "A transaction reads a single snapshot of all keys, and no concurrent update is lost",
      OF_TRANSACTIONS},
     {.name = "serializable",
+     .implies = "snapshot-isolation",
      .met = "transactions act as if run one by one",
      .missed = "transactions interfere with each other",
      .meaning = "One serial order of all transactions explains every result",
      OF_TRANSACTIONS},
     {.name = "strict-serializable",
+     .implies = "serializable",
      .met = "transactions act as if run one by one, in real order",
      .missed = "transactions take effect in an impossible order",
      .meaning = "One serial order of all transactions, which respects real time, explains every result",
@@ -1016,6 +1025,18 @@ bool check_understands(const struct check *check, const struct workload_config *
     default:
         return (uint32_t)check->family == (uint32_t)workload_kinds[workload->kind].family;
     }
+}
+
+bool check_implies(const struct check *check, const char *other) {
+    if (text_is_same(check->name, other)) {
+        return true;
+    }
+    for (const struct check *it = checks; check->implies != nullptr && it->name != nullptr; it++) {
+        if (text_has_word(check->implies, it->name) && check_implies(it, other)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 const struct claim *check_claimed_by(const struct model *model, const char *name) {

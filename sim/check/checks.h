@@ -119,11 +119,12 @@ struct check {
     /* What a chance to fail is, as a noun that can follow "no": "acknowledged write". The second is for its use on
      * services; NULL: the same. */
     const char *chance, *chance_of_services;
-    const char *remedy; /* how a scenario gets more such chances; NULL: there is no general advice */
-    check_judge *judge; /* NULL: the check is only for services */
-    bool is_supporting; /* other claims rest on it, so hunts judge it with them, and draw no seed for it alone */
-    const char *counts; /* what the check counts, in the plural: "operations" */
-    uint32_t variant;   /* selects the check, where several share a judge */
+    const char *remedy;  /* how a scenario gets more such chances; NULL: there is no general advice */
+    const char *implies; /* the checks that hold wherever this one does, separated by spaces; NULL: none */
+    check_judge *judge;  /* NULL: the check is only for services */
+    bool is_supporting;  /* other claims rest on it, so hunts judge it with them, and draw no seed for it alone */
+    const char *counts;  /* what the check counts, in the plural: "operations" */
+    uint32_t variant;    /* selects the check, where several share a judge */
     enum check_evidence evidence;
     enum check_owner owner;
     enum check_family family;
@@ -151,6 +152,7 @@ enum { CHECKS_MOST = 128 };
 
 const struct check *check_find(const char *name);                                  /* NULL if there is none */
 const struct claim *check_claimed_by(const struct model *model, const char *name); /* the first one, or NULL */
+bool check_implies(const struct check *check, const char *other); /* directly, or through others; and itself */
 bool check_is_of_steps(const struct check *check); /* an illegal step need not do harm, so it stops no run */
 bool check_is_absent(const struct check *check);   /* only an extension judges it, and this build has none */
 bool check_understands(const struct check *check, const struct workload_config *workload);

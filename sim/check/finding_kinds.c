@@ -101,8 +101,8 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
         {.name = "excused",
          .level = FINDING_WARNING,
          .meaning =
-             "A guarantee is violated, but it depends on an assumption that this scenario breaks. For example, the "
-             "clocks drift more than a lease allows. The protocol may not be the cause, so the exit status stays 0.",
+             "A guarantee is violated, but an event of this run broke one of its assumptions. For example, a clock "
+             "drifted more than a lease allows. The finding names that event, and the exit status stays 0.",
          .advice = "To make the violation fail the run, name the check in \"expect\".",
          .is_alarm = true},
     [FINDING_BEYOND_GUARANTEE] = {.name = "beyond-guarantee",
@@ -225,7 +225,8 @@ const struct finding_description finding_kinds[FINDING_KINDS] = {
          .level = FINDING_WARNING,
          .meaning = "Work arrives faster than the system finishes it, and would pile up for as long as the load lasts. "
                     "Latencies then depend on the length of the run. The finding names a fault "
-                    "if only that causes it. If the faults remove the backlog, it is a note.",
+                    "if only that causes it. It is a note if the faults remove the backlog, or if the load is a burst "
+                    "that is worked off.",
          .advice = "Lower the load, add what is full, or let `spacelike why --settings` look for a setting that saves "
                    "work. `spacelike capacity` finds the highest load that the system sustains.",
          .is_alarm = true},

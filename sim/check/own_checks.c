@@ -47,7 +47,7 @@ static const char *add_own_check(const struct model_invariant *invariant, bool i
                        .met = invariant->meaning != NULL ? invariant->meaning : invariant->name,
                        .missed = missed_words[count],
                        .chance = invariant->runs_at_end ? "end that comes 3.5 s after the last fault"
-                                                        : "step that a model with this invariant has judged",
+                                                        : "step in which the invariant looked at a node's state",
                        .is_eventual = invariant->runs_at_end,
                        .judge = judge_own,
                        .counts = invariant->runs_at_end ? "final states" : "steps",

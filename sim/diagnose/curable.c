@@ -49,15 +49,14 @@ static bool is_claimed(const struct scenario *scenario, const char *check) {
         memset(params + traits_parameter(target->model, "retention")->offset, 0, sizeof(sim_time));
         target->params = params;
     }
-    const bool holds = claimed_holds(&lasting, check) && choice_meets_conditions(&lasting, check);
+    const bool holds = claimed_or_implied(&lasting, check) && choice_meets_conditions(&lasting, check);
     free(params);
     free(systems);
     return holds;
 }
 
 bool curable_is_guaranteed(const struct scenario *scenario, const struct check *check) {
-    const bool is_implied = check->evidence == CHECK_HISTORY && check->family == CHECK_REGISTERS;
-    return is_claimed(scenario, check->name) || (is_implied && is_claimed(scenario, "linearizable"));
+    return is_claimed(scenario, check->name);
 }
 
 bool curable_is_expected(const struct scenario *scenario, const struct check *check) {

@@ -5,8 +5,7 @@
 #include "sim/diagnose/curable.h"
 #include "sim/diagnose/limit_setting.h"
 #include "sim/evaluate/evaluate.h"
-#include "sim/judge/rules/rules.h"
-#include "sim/run/checks/assumptions.h"
+#include "sim/judge/effects.h"
 #include "sim/scenario/derive.h"
 
 #include <assert.h>
@@ -89,7 +88,8 @@ uint32_t count_early_faults(const struct run *run) {
 static bool is_excused_by_timeout(const struct run *run) {
     for (const struct unchecked_claim *it = run->result->unchecked;
          it < run->result->unchecked + run->result->unchecked_count; it++) {
-        if (it->is_excused && assumption_of_replies_is_broken(run->scenario, it->name, it->system)) {
+        if (it->is_excused && (it->reason.code == REASON_SLOW_ROUND_TRIP || it->reason.code == REASON_SLOW_MESSAGE ||
+                               it->reason.code == REASON_SLOW_SYNC || it->reason.code == REASON_SLOW_SERVICE)) {
             return true;
         }
     }

@@ -1,28 +1,20 @@
 #include "sim/evaluate/branches.h"
 
-#include "sim/base/interrupt.h"
-
-#include <assert.h>
-
-bool branches_run(struct run *run, const struct scenario *const *scenarios, uint32_t count, branch_teller tell,
-                  void *context, struct text *error) {
-    assert(run->analysis == nullptr); /* it could not be restored */
+struct run *branch_evaluate(struct branch branch, const struct run_options *options, struct text *error) {
+    /* A control run would have the changed settings from the start. */
+    const struct evaluation_plan plan = {.control = branch.changes_settings ? CONTROL_NEVER : CONTROL_IF_AFFORDABLE,
+                                         .confirms_effects = true,
+                                         .later_scenario = branch.changed};
+    struct run *run = evaluation_begin(branch.trunk, options, &plan);
+    run_until(run, branch.at);
     if (run->is_warm) {
         measures_note(run->measures); /* so that a window can begin or end at this moment */
     }
-    struct snapshot *start = run_save(run, NULL);
-    bool is_good = true;
-    for (uint32_t i = 0; i < count && is_good && !interrupt_is_asked(); i++) {
-        if (i > 0) {
-            run_restore(run, start);
-        }
-        is_good = scenarios[i] == NULL || run_change(run, scenarios[i], error);
-        if (is_good) {
-            run_until(run, run->scenario->duration);
-            evaluation_finish(run);
-            tell(context, run, i);
-        }
+    if (branch.changed != nullptr && !run_change(run, branch.changed, error)) {
+        run_free(run);
+        return nullptr;
     }
-    snapshot_free(start);
-    return is_good;
+    run_until(run, run->scenario->duration);
+    evaluation_finish(run);
+    return run;
 }

@@ -1,11 +1,11 @@
 #include "sim/evaluate/control_run.h"
 
 #include "sim/analysis/analysis.h"
+#include "sim/analysis/service/unserved.h"
 #include "sim/base/interrupt.h"
 #include "sim/base/range.h"
 #include "sim/base/room.h"
 #include "sim/evaluate/evaluation.h"
-#include "sim/judge/rules/rules.h"
 #include "sim/run/crash.h"
 
 #include <assert.h>
@@ -23,7 +23,7 @@ static bool is_a_measure(const struct run *run) {
     const struct scenario *scenario = run->scenario;
     bool has_short_limit = false;
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {
-        has_short_limit |= outages_is_short_limit(scenario, &scenario->expectations[i]);
+        has_short_limit |= limit_is_on_short_outages(scenario, &scenario->expectations[i]);
     }
     return run->analysis->growth.per_second > 0 || backlogs_have_risen(run->analysis->backlogs) ||
            scenario->denied.count > 0 || has_short_limit;

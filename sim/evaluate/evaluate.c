@@ -1,7 +1,6 @@
 #include "sim/evaluate/evaluate.h"
 
 #include "sim/analysis/analysis.h"
-#include "sim/base/interrupt.h"
 #include "sim/base/memory.h"
 #include "sim/evaluate/evaluation.h"
 #include "sim/judge/judge.h"
@@ -32,7 +31,9 @@ struct run *evaluation_begin(const struct scenario *scenario, const struct run_o
     struct run *run = evaluation->run = run_prepare(scenario, &keeping);
     planner_begin(evaluation);
     run->planner = &evaluation->planner;
+    run->scenario = plan->later_scenario != nullptr ? plan->later_scenario : scenario;
     run->analysis = plan->skips_findings ? nullptr : analysis_begin(run, plan->setting, plan->measures_periods);
+    run->scenario = scenario;
     run->result = arena_alloc(world_state(run->world), sizeof *run->result);
     run->detach = detach;
     return run;
@@ -42,9 +43,6 @@ void evaluation_judge_rows(struct run *run) {
     assert(run->result != nullptr);
     run_finish(run);
     judge_rows(run);
-    if (interrupt_is_asked()) {
-        judge_interruption(run);
-    }
 }
 
 void evaluation_finish(struct run *run) {

@@ -20,8 +20,9 @@ enum control_use {
 
 /* What follows the simulation. An all-zero plan makes the analysis and the findings. */
 struct evaluation_plan {
-    bool skips_findings;                  /* and the analysis, with the rules that need it (rules_need_analysis) */
-    const struct choice_setting *setting; /* the columns of the table of service; nullptr: those of the scenario */
+    bool skips_findings;                   /* and the analysis, with the rules that need it (limits_need_table) */
+    const struct choice_setting *setting;  /* the columns of the table of service; nullptr: those of the scenario */
+    const struct scenario *later_scenario; /* that run_change will give the run, with its faults; nullptr: none */
     enum control_use control;
     bool measures_periods; /* the table gets the further figures of a comparison. The run must not be streaming */
     /* An effect that a changed scenario lacks holds only if the unchanged scenario has it. Without this, it holds. */

@@ -13,11 +13,12 @@
 #include <assert.h>
 
 enum rerun_budget {
-    BUDGET_SHARED,      /* eight times the run's events, or two million if that is more */
+    BUDGET_DECIDING,    /* for each rerun, so that no verdict depends on earlier ones: twice the run's events, and five
+                           million */
+    BUDGET_SHARED,      /* for explanations: eight times the run's events, or two million if that is more */
     BUDGET_SETTINGS,    /* half of what is left of that when the first one is tried; the rest is for other causes */
     BUDGET_SEEDS,       /* half as much, apart from it: a verdict must not depend on what explanations have spent */
     BUDGET_LONGER_LOAD, /* for each rerun: two million events */
-    BUDGET_QUIET_END,   /* for each rerun: twice the run's events, and five million */
     BUDGET_NONE         /* the user has asked for what only this rerun can show */
 };
 
@@ -30,12 +31,12 @@ static const struct policy {
     bool streams;            /* unless the rerun needs its operations */
     bool catches_assertions; /* one that is only measured does so if the run itself does */
 } policies[RERUN_CHANGES] = {
-    [RERUN_AS_IT_IS] = {BUDGET_SHARED, JUDGED, .streams = true},
-    [RERUN_CLIENTS_STOP] = {BUDGET_SHARED, JUDGED, .streams = true},
+    [RERUN_AS_IT_IS] = {BUDGET_DECIDING, JUDGED, .streams = true},
+    [RERUN_CLIENTS_STOP] = {BUDGET_DECIDING, JUDGED, .streams = true},
     [RERUN_NO_RETRIES] = {BUDGET_SHARED, JUDGED, .streams = true},
     [RERUN_FAST_DISKS] = {BUDGET_SHARED, JUDGED, .streams = true},
     [RERUN_SCENARIO] = {BUDGET_SHARED, JUDGED, .streams = true},
-    [RERUN_QUIET_END] = {BUDGET_QUIET_END, JUDGED, .streams = false},
+    [RERUN_QUIET_END] = {BUDGET_DECIDING, JUDGED, .streams = false},
     [RERUN_AFTER_LOSS] = {BUDGET_NONE, MEASURED, .keeps_expectations = true},
     [RERUN_READ_BACK] = {BUDGET_NONE, MEASURED, .keeps_expectations = true},
     [RERUN_FRESH_CLUSTER] = {BUDGET_NONE, JUDGED, .catches_assertions = true},
@@ -76,7 +77,7 @@ struct allowance {
 static struct allowance allowance_of(const struct evaluation *evaluation, const struct rerun *rerun) {
     constexpr uint64_t most_on_settings = 4'000'000;
     constexpr uint64_t most_of_longer_load = 2'000'000;
-    constexpr uint64_t of_quiet_end = 5'000'000;
+    constexpr uint64_t least_to_decide = 5'000'000;
     const struct run *run = evaluation->run;
     const struct spending *spent = evaluation->spending;
     switch (policies[rerun->change].budget) {
@@ -95,8 +96,8 @@ static struct allowance allowance_of(const struct evaluation *evaluation, const 
         return (struct allowance){rerun->expected_events <= most_of_longer_load &&
                                       !scenario_has_programs(run->scenario),
                                   2 * most_of_longer_load};
-    case BUDGET_QUIET_END:
-        return (struct allowance){true, 2 * run->events + of_quiet_end};
+    case BUDGET_DECIDING:
+        return (struct allowance){shared_budget(run) > 0, 2 * run->events + least_to_decide};
     default:
         return (struct allowance){true, UINT64_MAX};
     }
@@ -113,7 +114,7 @@ static bool has_memory(const struct rerun *rerun) {
         return !range_is_scarce() || room_for_state() <= range_affordable(ROOM_FOR_STATE);
     }
     const enum rerun_budget budget = policies[rerun->change].budget;
-    return budget == BUDGET_NONE || budget == BUDGET_QUIET_END || range_can_spare(room_for_run());
+    return budget == BUDGET_NONE || range_can_spare(room_for_run());
 }
 
 /* ---- Running ---- */
@@ -129,7 +130,8 @@ static struct run_options options_of(const struct run *run, const struct rerun *
                                   .checks = !rerun->needs_claims ? CHECKS_NO_CLAIMS : 0,
                                   .tie_salt = run->options.tie_salt,
                                   .linear_steps = run->options.linear_steps,
-
+                                  .watch = rerun->watch,
+                                  .watch_context = rerun->watcher,
                                   .catches_assertions = policy->ending == MEASURED ? run->options.catches_assertions
                                                                                    : policy->catches_assertions};
     options.checks |= rerun->change == RERUN_OTHER_SEED ? CHECKS_DEFER_SOMETIMES : 0;
@@ -164,7 +166,9 @@ static bool judge(struct run *other, const struct rerun *rerun, void *answer) {
     if (other->was_stopped || (rerun->change == RERUN_OTHER_SEED && interrupt_is_asked())) {
         return false;
     }
-    rerun->read(other, rerun, answer);
+    if (rerun->read != nullptr) {
+        rerun->read(other, rerun, answer);
+    }
     return true;
 }
 

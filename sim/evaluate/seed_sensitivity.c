@@ -3,12 +3,12 @@
 #include "sim/analysis/design_facts.h"
 #include "sim/analysis/faults.h"
 #include "sim/analysis/requests.h"
+#include "sim/analysis/service/unserved.h"
 #include "sim/base/interrupt.h"
 #include "sim/base/memory.h"
 #include "sim/check/progress/majority.h"
 #include "sim/evaluate/evaluate.h"
 #include "sim/format/json.h"
-#include "sim/judge/rules/rules.h"
 #include "sim/measure/metric_name.h"
 #include "sim/run/checks/claimed.h"
 #include "sim/run/crash.h"
@@ -172,7 +172,7 @@ static bool is_requirement(const struct expectation *expectation) {
 static bool expects_more_than_guarantees(const struct run *run) {
     for (uint32_t i = 0; i < run->result->expectation_count; i++) {
         const struct expectation *it = run->result->expectations[i].expectation;
-        const bool is_open_check = it->kind == EXPECT_CHECK && !claimed_holds(run->scenario, it->subject);
+        const bool is_open_check = it->kind == EXPECT_CHECK && !claimed_or_implied(run->scenario, it->subject);
         if (is_requirement(it) && (it->kind == EXPECT_METRIC || it->kind == EXPECT_PACELC || is_open_check)) {
             return true;
         }
@@ -276,7 +276,7 @@ static enum verdict try_seed(const struct attempts *attempts, uint64_t seed) {
     if (attempts->announce != nullptr) {
         attempts->announce(attempts->context, &next);
     }
-    const struct evaluation_plan plan = {.skips_findings = !rules_need_analysis(&next) && next.denied.count == 0};
+    const struct evaluation_plan plan = {.skips_findings = !limits_need_table(&next) && next.denied.count == 0};
     const struct rerun rerun = {RERUN_OTHER_SEED, .later_seed = seed - own->seed, .plan = &plan, .read = read_seed,
                                 .context = attempts};
     bool is_violated = false;

@@ -120,8 +120,30 @@ bool csv_next_row(const char **at, char separator, struct csv_row *row) {
     return row->count > 0;
 }
 
+const char *csv_skip_titles(const char *text, char *separator) {
+    constexpr int most_lines = 10;
+    [[gnu::cleanup(csv_row_free)]] struct csv_row row = {};
+    const bool is_stated = strncasecmp(text, "sep=", 4) == 0 && !is_line_end(text[4]) && is_line_end(text[5]);
+    const char *start = is_stated ? after_line_end(text + 5) : text, *next = start;
+    for (int i = 0; i < most_lines && *next != '\0'; i++) {
+        const char *line = next;
+        *separator = (char)(is_stated ? text[4] : csv_separator(line));
+        csv_read_row(&next, (char)(*separator == ' ' ? '\n' : *separator), &row);
+        if (row.count > 1) {
+            return line;
+        }
+    }
+    *separator = (char)(is_stated ? text[4] : csv_separator(start));
+    return start;
+}
+
 const char *csv_text(const struct csv_row *row, uint32_t column) {
     return column < row->count ? row->cells[column].text : "";
+}
+
+bool csv_is_total(const struct csv_row *row) {
+    const char *first = csv_text(row, 0);
+    return strcasecmp(first, "total") == 0 || strcasecmp(first, "grand total") == 0 || strcasecmp(first, "sum") == 0;
 }
 
 void csv_row_free(struct csv_row *row) {
@@ -158,7 +180,6 @@ static bool read_filled_row(struct csv_table *table) {
     table->row.count = 0;
     while (table->problem[0] == '\0' && table->row.count == 0 && *table->next != '\0') {
         text_place_advance(&table->place, table->next);
-        table->separator = (char)(table->name_count == 0 ? csv_separator(table->next) : table->separator);
         csv_read_row(&table->next, table->separator, &table->row);
         if (table->row.open_quote != NULL) {
             return fail_table(table, table->row.open_quote, CSV_OPEN_QUOTE);
@@ -194,6 +215,7 @@ void csv_table_open(struct csv_table *table, const char *text, size_t length, co
     if (strlen(text) < length) {
         fail_table(table, text + strlen(text), "found a NUL; expected text in UTF-8");
     }
+    table->next = csv_skip_titles(text, &table->separator);
     read_filled_row(table);
     for (; names[table->name_count] != NULL; table->name_count++) {
         assert(table->name_count < CSV_MOST_NAMES);
@@ -204,6 +226,9 @@ void csv_table_open(struct csv_table *table, const char *text, size_t length, co
 bool csv_table_next(struct csv_table *table) {
     if (!read_filled_row(table)) {
         return false;
+    }
+    if (csv_is_total(&table->row)) {
+        return fail_table(table, table->place.at, CSV_TOTAL);
     }
     for (uint32_t i = 0; i < table->name_count; i++) {
         if (table->positions[i] >= table->row.width) {

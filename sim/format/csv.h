@@ -25,9 +25,14 @@ struct csv_row {
 };
 
 #define CSV_OPEN_QUOTE "this quote is never closed; expected \""
+#define CSV_TOTAL "this is a row of totals; expected a table without it"
 
 /* The first of comma, semicolon and tab that the row at `at` has outside quotes, or else ' '. */
 char csv_separator(const char *at);
+
+/* Where a table begins. Spreadsheets put a line "sep=;" above it, and people a title: lines with one cell, of which the
+ * next row has several. `*separator` gets that of the table. */
+const char *csv_skip_titles(const char *text, char *separator);
 
 /* Reads the row at `*at`, and moves `*at` behind it. The separator ' ' stands for any white space, and '\n' for none.
  */
@@ -35,6 +40,7 @@ void csv_read_row(const char **at, char separator, struct csv_row *row);
 /* The same for the next row that is neither empty nor a comment; false at the end. */
 bool csv_next_row(const char **at, char separator, struct csv_row *row);
 const char *csv_text(const struct csv_row *row, uint32_t column); /* "" beyond the row's end */
+bool csv_is_total(const struct csv_row *row);                     /* as spreadsheets add one below a table */
 void csv_row_free(struct csv_row *row);
 
 /* For texts that are no tables: the next line, which gets a NUL in place. NULL at the end. */

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -277,9 +278,16 @@ bool output_write(const char *folder, const struct output_file *files, size_t co
         output_add(&streams[opened], files[opened].content.bytes, files[opened].content.length);
         is_good = finish_stream(&streams[opened], error);
     }
+    /* The files of two commands must not mix. A file system without locks still gets them. */
+    const int lock = is_good ? open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
+    while (lock >= 0 && flock(lock, LOCK_EX) != 0 && errno == EINTR) {
+    }
     for (size_t i = 0; i < opened; i++) {
         is_good = end_stream(&streams[i], is_good, error);
         free(paths[i]);
+    }
+    if (lock >= 0) {
+        close(lock);
     }
     free(paths);
     free(streams);

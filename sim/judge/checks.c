@@ -5,12 +5,13 @@
 #include "sim/check/progress/speed.h"
 #include "sim/judge/claims.h"
 #include "sim/judge/earliest.h"
-#include "sim/judge/rules/rules.h"
+#include "sim/judge/evidence.h"
+#include "sim/judge/excuse.h"
+#include "sim/judge/hidden_loss.h"
 #include "sim/judge/vacuous.h"
 #include "sim/load/judged.h"
 #include "sim/machine/application.h"
 #include "sim/machine/inspect/step_watcher.h"
-#include "sim/run/checks/assumptions.h"
 #include "sim/run/checks/chosen.h"
 #include "sim/run/checks/claimed.h"
 #include "sim/run/planner.h"
@@ -157,7 +158,10 @@ bool checks_ask(const struct run *run, const struct check_question *question, st
     if (!check->judge(&asked, &row->result)) {
         return false;
     }
-    rules_apply_to_check(run, question, row);
+    if (text_is_same(check->name, "no-lost-writes")) {
+        hidden_loss_judge(run, row);
+    }
+    evidence_weigh_check(run, question, row);
     return true;
 }
 
@@ -193,10 +197,11 @@ static void judge_owner(struct run *run, const struct check *check, uint32_t own
         (check->is_quiet && row.result.verdict == VERDICT_HOLDS && !row.was_asked)) {
         return;
     }
-    const bool follows_lost_log = check->evidence == CHECK_PROBES && row.result.verdict == VERDICT_VIOLATED &&
-                                  !row.was_asked && run_has_lost_log(run, owner, row.result.at);
-    if (follows_lost_log) {
-        checks_add_unchecked(run, (struct unchecked_claim){check->name, owner, true, {.code = REASON_DISKS_LIE}});
+    const bool may_be_excused =
+        check->evidence == CHECK_PROBES && row.result.verdict == VERDICT_VIOLATED && !row.was_asked;
+    const struct reason excuse = may_be_excused ? excuse_of_lost_log(run, owner, row.result.at) : (struct reason){};
+    if (excuse.code != REASON_NONE) {
+        checks_add_unchecked(run, (struct unchecked_claim){check->name, owner, true, excuse});
     } else if (!check->is_always || !checks_lacks_chance(&row.result)) {
         checks_add(run, &row);
     }

@@ -29,6 +29,17 @@ static bool is_binding(const struct scenario *scenario, const struct check *chec
     return is_claimed(scenario, check, system) && assumption_broken_by(scenario, check, system) == ASSUMES_NOTHING;
 }
 
+/* A fault that hits only nodes of other systems, or nothing, ends no claim. */
+static bool reaches(const struct run *run, const struct fault_occurrence *it, const bool *is_needed) {
+    const struct fault_config *fault = &run->scenario->faults[it->fault];
+    bool is_hit = it->client_count > 0 || fault_kinds[fault->kind].acts_on == FAULT_ON_LINKS;
+    for (uint32_t i = 0; i < it->target_count; i++) {
+        is_hit |=
+            it->targets[i] >= run->scenario->node_count || is_needed[cluster_system_of(run->cluster, it->targets[i])];
+    }
+    return is_hit;
+}
+
 /* The first occurrence with which the faults that have begun fail the test. NULL: none, or it fails without faults. */
 static const struct fault_occurrence *find_first_beyond(const struct run *run, const struct check *check,
                                                         uint32_t system, claim_test *test) {
@@ -39,12 +50,20 @@ static const struct fault_occurrence *find_first_beyond(const struct run *run, c
     }
     struct fault_config *begun = memory_new(scenario->fault_count, sizeof *begun);
     bool *has_begun = memory_new(scenario->fault_count, sizeof *has_begun);
+    bool *is_needed = memory_new(scenario->system_count, sizeof *is_needed);
     const struct fault_occurrence *found = NULL;
+    cluster_depend(run->cluster, system, is_needed);
+    for (uint32_t i = 0; check->owner != CHECK_OF_SYSTEM && i < scenario->workload_count; i++) {
+        if (check->owner == CHECK_OF_RUN ||
+            claimed_maker(scenario, scenario->workloads[i].target, check->name) == system) {
+            cluster_depend(run->cluster, scenario->workloads[i].target, is_needed);
+        }
+    }
     so_far.faults = begun;
     for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster) && found == NULL; i++) {
         const struct fault_occurrence *it = cluster_occurrence(run->cluster, i);
         assert(it->fault < scenario->fault_count);
-        if (!has_begun[it->fault]) {
+        if (!has_begun[it->fault] && reaches(run, it, is_needed)) {
             has_begun[it->fault] = true;
             begun[so_far.fault_count++] = scenario->faults[it->fault];
             found = test(&so_far, check, system) ? NULL : it;
@@ -52,6 +71,7 @@ static const struct fault_occurrence *find_first_beyond(const struct run *run, c
     }
     free(begun);
     free(has_begun);
+    free(is_needed);
     return found;
 }
 

@@ -1,13 +1,11 @@
 #include "sim/judge/claims.h"
 
 #include "sim/analysis/requests.h"
-#include "sim/check/little.h"
 #include "sim/check/progress/progress.h"
 #include "sim/judge/checks.h"
 #include "sim/judge/claim_scope.h"
+#include "sim/judge/excuse.h"
 #include "sim/load/judged.h"
-#include "sim/machine/halted.h"
-#include "sim/run/checks/assumptions.h"
 #include "sim/run/checks/chosen.h"
 #include "sim/run/planner.h"
 #include "sim/run/script/scope.h"
@@ -24,11 +22,11 @@ struct trial {
 
 /* ---- What a claim needs of the run ---- */
 
-static bool needs_silence(const struct check *check) {
+bool claims_needs_silence(const struct check *check) {
     return check->needs == CHECK_NEEDS_SILENCE || check->needs == CHECK_NEEDS_CATCHING_UP;
 }
 
-static bool ends_without_faults(const struct run *run) {
+bool claims_has_quiet_end(const struct run *run) {
     sim_time healed;
     return !run->was_stopped && progress_is_healed(run->cluster, &healed) && run->ended - healed >= QUIET_END;
 }
@@ -43,10 +41,10 @@ static struct reason find_obstacle(const struct run *run, const struct check *ch
     if (run->settled_for > 0 && !run->was_stopped && check->judges_settled_data) {
         return (struct reason){};
     }
-    if (is_about_end(check) && !ends_without_faults(run)) {
+    if (is_about_end(check) && !claims_has_quiet_end(run)) {
         return (struct reason){.code = REASON_FAULTS_AT_END};
     }
-    for (uint32_t w = 0; needs_silence(check) && w < scenario->workload_count; w++) {
+    for (uint32_t w = 0; claims_needs_silence(check) && w < scenario->workload_count; w++) {
         if (scenario->workloads[w].until > run->ended - QUIET_END) {
             return (struct reason){.code = REASON_CLIENTS_AT_END};
         }
@@ -60,108 +58,11 @@ static struct reason find_obstacle(const struct run *run, const struct check *ch
     return (struct reason){REASON_BEYOND_CLAIMED_STEPS, .figures = {step->line}, .names = {word}};
 }
 
-/* ---- Broken assumptions ---- */
-
-/* Without a fault, only a queue that has grown can stop a system, and the last successes would have waited in it. */
-static bool was_quick_until(const struct run *run, sim_time at) {
-    const struct history *history = load_judged(run->load);
-    const struct operation *last = NULL;
-    for (uint32_t i = 0; i < history->count && history->operations[i].invoked < at; i++) {
-        last = history->operations[i].outcome == OUTCOME_OK ? &history->operations[i] : last;
-    }
-    return last != NULL &&
-           last->completed - last->invoked < run->scenario->workloads[last->workload].policy.deadline / 10;
-}
-
-/* Cores with service times may be overloaded, and stay so. */
-static bool may_lack_time_or_capacity(const struct run *run) {
-    const struct network_config *network = &run->scenario->network;
-    const bool is_even = network->region_count <= 1 && network->link_count == 0 && network->message_count == 0;
-    return !is_even || network->base.loss > 0 || little_check(run->cluster).looked_at > 0;
-}
-
-/* If all links are alike, timeouts suit them if most operations succeeded before the first fault, under one leader. */
-static bool has_time_and_capacity(const struct run *run, const struct check_result *violation) {
-    if (may_lack_time_or_capacity(run)) {
-        return false;
-    }
-    const bool has_fault = cluster_occurrence_count(run->cluster) > 0;
-    if (!has_fault && (violation->event_count == 0 || !was_quick_until(run, violation->events[0].at))) {
-        return false;
-    }
-    const struct history *history = load_judged(run->load);
-    const sim_time trouble = has_fault ? cluster_occurrence(run->cluster, 0)->start : violation->events[0].at;
-    uint32_t count = 0, succeeded = 0, leaders = 0;
-    for (uint32_t i = 0; i < measures_leadership_count(run->measures); i++) {
-        leaders += !has_fault || measures_leadership(run->measures, i)->from < trouble;
-    }
-    for (; count < history->count && history->operations[count].invoked < trouble; count++) {
-        succeeded += history->operations[count].outcome == OUTCOME_OK;
-    }
-    return succeeded > count / 2 && leaders <= run->scenario->system_count;
-}
-
 bool claims_time_may_mend(const struct check *check, const struct check_result *violation) {
     const enum violation_kind kind = violation->kind;
     assert(violation->verdict == VERDICT_VIOLATED);
     return check->is_eventual && (kind == VIOLATION_LOST || kind == VIOLATION_INCOMPLETE ||
                                   kind == VIOLATION_DIVERGED || kind == VIOLATION_STUCK);
-}
-
-static void read_lasting_violation(const struct run *longer, const struct rerun *rerun, void *stays) {
-    const struct trial *trial = rerun->context;
-    *(bool *)stays = longer->result->expectations[0].verdict == VERDICT_VIOLATED && ends_without_faults(longer) &&
-                     claim_find_uncovered(longer, trial->check, trial->system) == nullptr;
-}
-
-/* The rerun gets the time that a hunt would add (sim/search/trial/quiet_time.h). */
-static bool stays_violated(const struct trial *trial) {
-    const struct scenario *scenario = trial->run->scenario;
-    const bool needs_clients = trial->check->needs == CHECK_NEEDS_RECOVERY;
-    const struct rerun longer = {RERUN_QUIET_END,
-                                 .longer = needs_clients ? run_progress_limit(scenario) : settle_quiet_time(scenario),
-                                 .clients_longer = needs_clients ? run_progress_limit(scenario) : 0,
-                                 .only = &(struct expectation){.kind = EXPECT_CHECK, .subject = trial->check->name},
-                                 .read = read_lasting_violation,
-                                 .context = trial};
-    bool stays = false;
-    return run_again(trial->run, &longer, &stays) == RERUN_RAN && stays;
-}
-
-static enum reason_code find_broken_assumption(const struct trial *trial, const struct check_result *violation) {
-    static const enum reason_code reasons[] = {[ASSUMES_CLOCKS] = REASON_CLOCK_DRIFTS,
-                                               [ASSUMES_DISKS] = REASON_DISKS_LIE,
-                                               [ASSUMES_DEPENDENCIES] = REASON_UNSAFE_DEPENDENCY,
-                                               [ASSUMES_CLIENTS] = REASON_UNSAFE_CLIENTS};
-    const struct run *run = trial->run;
-    const struct check *check = trial->check;
-    const enum assumption broken = assumption_broken_by(run->scenario, check, trial->system);
-    /* Overload is a likelier cause of lateness than old data is. */
-    const bool may_be_overloaded = check->is_timely && !has_time_and_capacity(run, violation);
-    if (broken != ASSUMES_NOTHING && !(may_be_overloaded && broken == ASSUMES_DEPENDENCIES)) {
-        return reasons[broken];
-    }
-    if (check->is_timely && cluster_count_halted(run->cluster, run->scenario->faults, run->scenario->node_count) > 0) {
-        return REASON_NODES_HALTED;
-    }
-    if (may_be_overloaded) {
-        return REASON_OVERLOAD;
-    }
-    if (assumption_of_replies_is_broken(run->scenario, check->name, trial->system)) {
-        return REASON_SLOW_ROUND_TRIP;
-    }
-    const bool may_mend = claims_time_may_mend(check, violation) || needs_silence(check);
-    return may_mend && !stays_violated(trial) ? REASON_NEEDS_MORE_TIME : REASON_NONE;
-}
-
-/* Why a violation does not refute the claim; no code: it does. */
-static struct reason find_excuse(const struct trial *trial, const struct check_result *violation) {
-    const struct broken_skew skew = assumption_find_skew(trial->run, trial->system, trial->check, violation->at);
-    if (skew.parameter == nullptr) {
-        return (struct reason){.code = find_broken_assumption(trial, violation)};
-    }
-    return (struct reason){skew.fault != nullptr ? REASON_CLOCKS_DIFFER_AFTER : REASON_CLOCKS_DIFFER,
-                           .names = {skew.parameter, skew.fault}};
 }
 
 /* ---- Reruns that judge only this check ---- */
@@ -206,7 +107,7 @@ static bool take_violation_before_fault(const struct trial *trial, struct run_ch
                    judge_again(trial, (struct rerun){RERUN_AS_IT_IS, .until = fault->start - 1}, &early) == RERUN_RAN &&
                    early.result.verdict == VERDICT_VIOLATED;
     }
-    if (!is_early || (check->is_timely && !has_time_and_capacity(trial->run, &early.result))) {
+    if (!is_early || (check->is_timely && excuse_find_delay(trial->run, check, &early.result).code != REASON_NONE)) {
         return false;
     }
     *row = early;
@@ -214,25 +115,29 @@ static bool take_violation_before_fault(const struct trial *trial, struct run_ch
     return true;
 }
 
-/* For a run that has forgotten its successes. False: no violation could count. */
-static bool judge_from_counts(const struct trial *trial, struct run_check *row) {
+/* For a run that has forgotten its successes. Returns what would excuse any violation; no code: the row has a verdict.
+ */
+static struct reason judge_from_counts(const struct trial *trial, struct run_check *row) {
     const struct run *run = trial->run;
     assert(trial->check->is_timely && run->scenario->fault_count == 0);
     const struct load_ended ended = load_ended(run->load);
     double outage_s = 0;
     measures_value(run->measures, "outage.longest", measures_find_window(run->measures, "all"), &outage_s);
     row->result.looked_at = load_count(run->load);
-    if (ended.fail + ended.unknown + requests_unfinished(run).hanging == 0 && outage_s == 0) {
-        return true;
+    const bool only_aborts = ended.fail + ended.unknown == 0 || load_calm_aborted_part(run->load) == 1;
+    const bool may_be_stuck = !only_aborts && trial->check->needs != CHECK_NEEDS_LASTING_CUT; /* that needs an outage */
+    if (!may_be_stuck && requests_unfinished(run).hanging == 0 && outage_s == 0) {
+        return (struct reason){};
     }
-    if (may_lack_time_or_capacity(run)) {
-        return false;
+    const struct reason delay = excuse_find_in_counts(run);
+    if (delay.code != REASON_NONE) {
+        return delay;
     }
     if (judge_again(trial, (struct rerun){RERUN_AS_IT_IS, .needs_operations = true}, row) != RERUN_RAN) {
         row->result.verdict = VERDICT_INCONCLUSIVE;
         row->reason.code = REASON_NOT_REPEATED;
     }
-    return true;
+    return (struct reason){};
 }
 
 /* ---- The row ---- */
@@ -258,11 +163,17 @@ static void add_covered(struct run *run, const struct trial *trial, const struct
     if (trial->check->is_quiet && result->verdict == VERDICT_HOLDS) {
         return;
     }
-    const struct reason excuse = result->verdict == VERDICT_VIOLATED ? find_excuse(trial, result) : (struct reason){};
+    const struct reason excuse =
+        result->verdict == VERDICT_VIOLATED ? excuse_find(run, trial->check, trial->system, result) : (struct reason){};
     if (checks_lacks_chance(result)) {
         add_unchecked(run, trial, (struct reason){.code = REASON_CLAIM_WITHOUT_CHANCE});
     } else if (result->verdict == VERDICT_INCONCLUSIVE && !is_from_counts && !has_given_up(trial->check, result)) {
         add_unchecked(run, trial, run_check_reason(run, row));
+    } else if (excuse.code == REASON_EXCUSE_UNKNOWN) {
+        struct run_check open = *row;
+        open.result.verdict = VERDICT_INCONCLUSIVE;
+        open.reason = excuse;
+        checks_add(run, &open);
     } else if (excuse.code != REASON_NONE) {
         checks_add_unchecked(run, (struct unchecked_claim){row->name, trial->system, true, excuse});
     } else {
@@ -290,8 +201,9 @@ void claims_judge(struct run *run, const struct check *check, uint32_t owner, st
     struct run_check row = checks_new_row(run, check, owner);
     row.is_claim = true;
     const bool is_from_counts = check->needs_all_keys && !is_sampled && question.history->count < load_count(run->load);
-    if (is_from_counts && !judge_from_counts(&trial, &row)) {
-        add_unchecked(run, &trial, (struct reason){.code = REASON_FAILS_MAYBE_BY_OVERLOAD});
+    const struct reason delay = is_from_counts ? judge_from_counts(&trial, &row) : (struct reason){};
+    if (delay.code != REASON_NONE) {
+        add_unchecked(run, &trial, delay);
         return;
     }
     if (!is_from_counts &&

@@ -1,15 +1,19 @@
 #include "sim/judge/durability.h"
 
+#include "sim/analysis/analysis.h"
+#include "sim/analysis/survival/survival.h"
 #include "sim/base/memory.h"
 #include "sim/check/data/timelines.h"
-#include "sim/judge/rules/rules.h"
+#include "sim/judge/measurement.h"
 #include "sim/load/judged.h"
 #include "sim/measure/clients/loss.h"
 #include "sim/measure/evidence.h"
+#include "sim/run/checks/claimed.h"
 #include "sim/run/planner.h"
 #include "sim/scenario/places/regions.h"
 
 #include <assert.h>
+#include <math.h>
 #include <stdlib.h>
 
 /* A recovery counts if the run goes on for half as long again. */
@@ -17,17 +21,26 @@ static constexpr double watch_factor = 1.5;
 /* A system that has not recovered by itself after this time, or after its own limit of progress, never will. */
 static constexpr sim_time usual_longest_watch = 120 * SIM_SECOND;
 
-static struct run_expectation by_time(struct run_expectation row, sim_time time, struct reason reason) {
-    row.has_value = true;
-    row.value = (double)time / 1e9;
-    row.verdict = expectation_allows(row.expectation, row.value) ? VERDICT_HOLDS : VERDICT_VIOLATED;
-    row.reason = reason;
+/* `reason` tells of the measured time, which is `low_s`. */
+static struct run_expectation by_time(const struct run *run, const struct expectation *limit, double low_s,
+                                      double high_s, struct reason reason) {
+    struct measurement figure = {true, low_s, bounds_exactly(low_s)};
+    bounds_widen(&figure.bounds, high_s, reason);
+    measurement_add_gaps(run, limit, &figure);
+    struct run_expectation row = row_of_figure(limit, low_s, figure.bounds);
+    row.reason = row.reason.code != REASON_NONE ? row.reason : reason;
     return row;
 }
 
-static struct run_expectation without_copies(struct run_expectation row, const struct loss_damage *damage) {
+static struct run_expectation endlessly(const struct run *run, const struct expectation *limit, struct reason reason) {
+    return by_time(run, limit, (double)INFINITY, (double)INFINITY, reason);
+}
+
+static struct run_expectation without_copies(const struct run *run, struct run_expectation row,
+                                             const struct loss_damage *damage) {
     const bool is_all = damage->bare_keys == damage->keys;
-    return row_endless(row, (struct reason){.code = is_all ? REASON_NO_COPY_OF_ANY_KEY : REASON_NO_COPY_OF_SOME_KEYS});
+    return endlessly(run, row.expectation,
+                     (struct reason){.code = is_all ? REASON_NO_COPY_OF_ANY_KEY : REASON_NO_COPY_OF_SOME_KEYS});
 }
 
 bool reason_is_loss_of_all_copies(const struct reason *reason) {
@@ -69,7 +82,7 @@ static bool watch_recovery(const struct run *run, struct loss_recovery *recovery
 static struct run_expectation judge_rto(const struct run *run, struct run_expectation row) {
     const struct loss_damage damage = loss_damage(run->measures);
     if (damage.bare_keys > 0) {
-        return without_copies(row, &damage);
+        return without_copies(run, row, &damage);
     }
     struct loss_recovery recovery;
     const bool is_clear = watch_recovery(run, &recovery);
@@ -80,12 +93,14 @@ static struct run_expectation judge_rto(const struct run *run, struct run_expect
     const char *place =
         recovery.place != CONFIG_NO_REGION ? region_place(&run->scenario->network, recovery.place) : nullptr;
     if (is_recovered(&recovery)) {
+        const double time_s = (double)recovery.time / 1e9;
         return by_time(
-            row, recovery.time,
+            run, row.expectation, time_s, time_s,
             (struct reason){REASON_RECOVERS, .times = {recovery.time}, .names = {place}, .operation = recovery.kind});
     }
-    return row_endless(row, (struct reason){REASON_NEVER_RECOVERS, .figures = {recovery.troubled_share},
-                                            .times = {recovery.watched}, .names = {place}, .operation = recovery.kind});
+    return endlessly(run, row.expectation,
+                     (struct reason){REASON_NEVER_RECOVERS, .figures = {recovery.troubled_share},
+                                     .times = {recovery.watched}, .names = {place}, .operation = recovery.kind});
 }
 
 /* ---- RPO ---- */
@@ -234,18 +249,21 @@ static struct run_expectation judge_rpo(const struct run *run, struct run_expect
     const struct expectation *limit = row.expectation;
     const struct loss_damage own = damage_of(run);
     if (own.bare_keys > 0) {
-        return without_copies(row, &own);
+        return without_copies(run, row, &own);
     }
     const struct loss_damage damage = find_damage(run, own);
-    struct reason lost = {REASON_WRITES_LOST, .figures = {(double)damage.writes}};
-    if (damage.is_known || (limit->has_high && (double)damage.age / 1e9 > limit->high)) {
-        return by_time(row, damage.age, lost);
+    const double age_s = (double)damage.age / 1e9, writes = (double)damage.writes;
+    if (damage.is_known || damage.age > 0) {
+        return by_time(run, limit, age_s, damage.is_known ? age_s : (double)INFINITY,
+                       (struct reason){REASON_WRITES_LOST, .figures = {writes}});
     }
-    if (damage.writes > 0 && limit->has_high && limit->high == 0) {
-        return row_violated(row, lost);
+    /* A lost write has some age. */
+    const struct bounds unknown = {{.value = writes > 0 ? 1e-9 : 0}, {.value = (double)INFINITY}};
+    if (bounds_verdict(&unknown, limit) == VERDICT_VIOLATED) {
+        return row_violated(row, (struct reason){REASON_WRITES_LOST, .figures = {writes}});
     }
-    lost.code = damage.writes > 0 ? REASON_WRITES_LOST_OF_UNKNOWN_AGE : REASON_LOSS_UNKNOWN;
-    return row_inconclusive(row, lost);
+    return row_inconclusive(row, (struct reason){writes > 0 ? REASON_WRITES_LOST_OF_UNKNOWN_AGE : REASON_LOSS_UNKNOWN,
+                                                 .figures = {writes}});
 }
 
 struct run_expectation durability_judge(const struct run *run, struct run_expectation row) {
@@ -257,4 +275,63 @@ struct run_expectation durability_judge(const struct run *run, struct run_expect
     }
     assert(expectation_is_rto(row.expectation) || expectation_is_rpo(row.expectation));
     return expectation_is_rto(row.expectation) ? judge_rto(run, row) : judge_rpo(run, row);
+}
+
+struct run_expectation durability_judge_by_table(const struct run *run, struct run_expectation row) {
+    const bool is_bare = row.verdict == VERDICT_INCONCLUSIVE && cells_lose_all_copies(&run->analysis->cells);
+    return is_bare ? endlessly(run, row.expectation, (struct reason){.code = REASON_NO_COPY_OF_SOME_DATA}) : row;
+}
+
+/* ---- Limits that allow no loss ---- */
+
+static bool allows_no_loss(const struct expectation *limit) {
+    const bool counts_writes = limit->kind == EXPECT_METRIC && text_is_same(limit->subject, "write.lost") &&
+                               limit->window == NULL && limit->until == 0 && !limit->is_effect;
+    return (counts_writes || expectation_is_rpo(limit)) && !expectation_allows(limit, 1e-9) &&
+           expectation_allows(limit, 0);
+}
+
+/* Where no plan says which nodes a write waits for, the models must at least guarantee their writes in a partition. */
+static bool acknowledges_early(const struct scenario *scenario) {
+    const struct check *kept = check_find("no-lost-writes");
+    const struct survival_limit writes = survival_of(scenario).of[ACCESS_WRITE];
+    return writes.is_asked && !writes.is_known && scenario->design == NULL && !claimed_is_unknown(scenario) &&
+           check_understands(kept, &scenario->workloads[0]) && !claimed_in_partition(scenario, kept->name) &&
+           !claimed_in_partition(scenario, "linearizable");
+}
+
+static bool risks_writes(const struct run *run) {
+    bool *is_lost = memory_new(run->scenario->node_count, sizeof *is_lost);
+    for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
+        const struct fault_occurrence *it = cluster_occurrence(run->cluster, i);
+        const struct fault_config *fault = &run->scenario->faults[it->fault];
+        const bool is_final =
+            (fault->kind == FAULT_LOSE_DISK || fault->length == SIM_NEVER) && fault_harms(fault->kind, HARM_DOWN);
+        for (uint32_t k = 0; is_final && k < it->target_count && it->targets[k] < run->scenario->node_count; k++) {
+            is_lost[it->targets[k]] = !cluster_is_up(run->cluster, it->targets[k]);
+        }
+    }
+    const bool does = survival_risks_writes(run->scenario, is_lost);
+    free(is_lost);
+    return does;
+}
+
+/* The run's own figure says nothing about the design, so the row has none. */
+struct run_expectation durability_demand_design(const struct run *run, struct run_expectation row) {
+    const struct run_expectation bare = {.expectation = row.expectation};
+    if (!allows_no_loss(row.expectation) || row.verdict == VERDICT_VIOLATED || run->scenario->fault_count == 0 ||
+        run->was_stopped) {
+        return row;
+    }
+    if (expectation_is_rpo(row.expectation)) {
+        const bool can_lose = risks_writes(run) || (run->scenario->is_case && acknowledges_early(run->scenario));
+        return can_lose ? row_violated(bare, (struct reason){.code = REASON_ACKNOWLEDGES_EARLY}) : row;
+    }
+    if (row.verdict == VERDICT_HOLDS && risks_writes(run)) {
+        return row_inconclusive(bare, (struct reason){.code = REASON_CRASH_HIDES_LOSS});
+    }
+    if (row.verdict == VERDICT_HOLDS && loss_damage(run->measures).bare_keys > 0) {
+        return row_inconclusive(bare, (struct reason){.code = REASON_NO_LIVE_COPY});
+    }
+    return row;
 }

@@ -11,4 +11,11 @@ struct run_expectation durability_judge(const struct run *run, struct run_expect
 
 bool reason_is_loss_of_all_copies(const struct reason *reason);
 
+/* For an RPO, after the analysis, which may show that no copy is left. */
+[[nodiscard]] struct run_expectation durability_judge_by_table(const struct run *run, struct run_expectation row);
+/* For any row. A sparse load can miss a loss. So a limit of 0 s on loss.rpo is violated if the design may acknowledge a
+ * write that only the destroyed nodes have. A limit of 0 on write.lost is then inconclusive, and also if keys have no
+ * copy that is up. */
+[[nodiscard]] struct run_expectation durability_demand_design(const struct run *run, struct run_expectation row);
+
 #endif

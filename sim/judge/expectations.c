@@ -1,22 +1,18 @@
 #include "sim/judge/expectations.h"
 
+#include "sim/analysis/service/unserved.h"
 #include "sim/judge/checks.h"
 #include "sim/judge/durability.h"
+#include "sim/judge/effects.h"
+#include "sim/judge/evidence.h"
+#include "sim/judge/measurement.h"
 #include "sim/judge/pacelc.h"
 #include "sim/judge/residency.h"
-#include "sim/judge/rules/rules.h"
 #include "sim/measure/cut_off.h"
 #include "sim/measure/metric_name.h"
 #include "sim/run/script/review.h"
 
 #include <math.h>
-
-static struct run_expectation by_value(struct run_expectation row, double value) {
-    row.has_value = true;
-    row.value = value;
-    row.verdict = expectation_allows(row.expectation, value) ? VERDICT_HOLDS : VERDICT_VIOLATED;
-    return row;
-}
 
 /* The cores of nodes without service times are never busy, so their metrics are 0 whatever happens. */
 static bool lacks_inputs(const struct run *run, const char *name) {
@@ -31,24 +27,15 @@ static bool lacks_inputs(const struct run *run, const char *name) {
 
 static struct run_expectation judge_metric(const struct run *run, struct run_expectation row) {
     const struct expectation *limit = row.expectation;
-    struct window own;
-    struct interval interval;
-    const struct window *window = run_expectation_window(run, limit, &own, &interval);
-    const bool has_value =
-        window != nullptr && measures_value_for(run->measures, &limit->scope, limit->subject, window, &row.value);
     if (limit->is_vacuous) {
         return row_inconclusive(row, (struct reason){.code = REASON_TABLE_NEVER_CHANGES});
     }
-    if (row.value == 0 && lacks_inputs(run, limit->subject)) {
+    const struct measurement figure = measurement_of_limit(run, limit, WIDEN_ALL);
+    if (figure.value == 0 && lacks_inputs(run, limit->subject)) {
         return row_inconclusive(row, (struct reason){.code = REASON_NO_INPUTS});
     }
-    if (has_value) {
-        return by_value(row, row.value);
-    }
-    const double failed =
-        window != nullptr ? measures_cut_off_for(run->measures, &limit->scope, limit->subject, window).failed_share : 0;
-    return failed > 0 ? row_endless(row, (struct reason){REASON_FAILURES_ARE_SLOWER, .figures = {failed}})
-                      : row_inconclusive(row, (struct reason){.code = REASON_NO_SAMPLES});
+    return figure.is_known ? row_of_figure(limit, figure.value, figure.bounds)
+                           : row_inconclusive(row, (struct reason){.code = REASON_NO_SAMPLES});
 }
 
 static struct run_expectation judge_fault(const struct run *run, struct run_expectation row) {
@@ -60,7 +47,7 @@ static struct run_expectation judge_fault(const struct run *run, struct run_expe
             touched += fault_touched_total(fault, occurrence);
         }
     }
-    return by_value(row, (double)touched);
+    return row_of_figure(row.expectation, (double)touched, bounds_exactly((double)touched));
 }
 
 /* The check may have a row for each of several systems or workloads. It is violated if one of them is. One that had
@@ -138,19 +125,32 @@ enum verdict expectation_verdict_in(const struct run *run, const struct expectat
     return judge_by_kind(run, expectation).verdict;
 }
 
+static struct run_expectation judge_expectation(const struct run *run, const struct expectation *it) {
+    const struct run_expectation row =
+        it->needs_case ? (struct run_expectation){it, VERDICT_INCONCLUSIVE, .reason.code = REASON_NEEDS_CASE}
+                       : durability_demand_design(run, judge_by_kind(run, it));
+    return effects_let_go(run, evidence_weigh_expectation(run, row));
+}
+
 void expectations_judge(struct run *run) {
     const struct scenario *scenario = run->scenario;
     struct run_result *result = run->result;
     result->expectations =
         arena_alloc(world_state(run->world), scenario->expectation_count * sizeof *result->expectations);
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {
-        const struct expectation *it = &scenario->expectations[i];
-        if (it->seed_last != 0) {
-            continue; /* it is about many seeds, so one run cannot judge it */
+        if (scenario->expectations[i].seed_last == 0) { /* one run cannot judge what is about many seeds */
+            result->expectations[result->expectation_count++] = judge_expectation(run, &scenario->expectations[i]);
         }
-        const struct run_expectation row =
-            it->needs_case ? (struct run_expectation){it, VERDICT_INCONCLUSIVE, .reason.code = REASON_NEEDS_CASE}
-                           : judge_by_kind(run, it);
-        result->expectations[result->expectation_count++] = rules_apply(run, RULES_OF_RUN, row);
+    }
+}
+
+void expectations_judge_by_table(struct run *run) {
+    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
+        struct run_expectation *row = &run->result->expectations[i];
+        if (limit_is_on_short_outages(run->scenario, row->expectation) || limit_is_on_uptime(row->expectation)) {
+            *row = judge_expectation(run, row->expectation);
+        } else if (expectation_is_rpo(row->expectation)) {
+            *row = durability_judge_by_table(run, *row);
+        }
     }
 }

@@ -4,7 +4,8 @@
 
 #include "sim/judge/result.h"
 
-void expectations_judge(struct run *run); /* after the checks. Only for sim/judge */
+void expectations_judge_by_table(struct run *run); /* again, those that limits_need_table names */
+void expectations_judge(struct run *run);          /* after the checks. Only for sim/judge */
 
 /* The verdict of one run on an expectation about a check, a label or a reached state, even if the expectation is about
  * many seeds. */

@@ -1,11 +1,11 @@
 #include "sim/judge/judge.h"
 
 #include "sim/judge/checks.h"
+#include "sim/judge/effects.h"
+#include "sim/judge/evidence.h"
 #include "sim/judge/expectations.h"
-#include "sim/judge/rules/rules.h"
 #include "sim/judge/vacuous.h"
 #include "sim/machine/inspect/step_watcher.h"
-#include "sim/machine/outside.h"
 
 #include <assert.h>
 
@@ -22,12 +22,7 @@ void judge_rows(struct run *run) {
     assert(run->is_finished && !result->has_rows);
     checks_judge(run);
     expectations_judge(run);
-    if (outside_has_given_up(run->cluster)) {
-        result->validity.reason.code = REASON_STOPPED;
-    }
-    if (gaps_judge_checks(run)) {
-        result->validity.reason.code = REASON_OUTLIVES_PRODUCT;
-    }
+    result->validity.reason = evidence_weigh_run(run);
     checks_weigh(run);
     judge_evidence(run);
     result->has_rows = true;
@@ -35,23 +30,12 @@ void judge_rows(struct run *run) {
 
 void judge_rows_by_analysis(struct run *run) {
     assert(run->result->has_rows && run->analysis != nullptr);
-    for (uint32_t i = 0; i < run->result->expectation_count; i++) {
-        run->result->expectations[i] = rules_apply(run, RULES_OF_ANALYSIS, run->result->expectations[i]);
-    }
+    expectations_judge_by_table(run);
     judge_evidence(run);
 }
 
 void judge_gone_effects(struct run *run) {
     if (cluster_failed_assertion(run->cluster) == nullptr) { /* the unchanged scenario might end the process */
         effects_confirm(run);
-    }
-}
-
-void judge_interruption(struct run *run) {
-    struct run_result *result = run->result;
-    for (uint32_t i = 0; i < result->unchecked_count && !run->was_stopped; i++) {
-        if (result->unchecked[i].is_excused && result->validity.reason.code == REASON_NONE) {
-            result->validity.reason.code = REASON_STOPPED;
-        }
     }
 }

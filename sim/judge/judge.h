@@ -10,8 +10,6 @@ void judge_rows(struct run *run);
 void judge_rows_by_analysis(struct run *run);
 /* An effect that a changed scenario lacks is only gone if the unchanged scenario has it. This asks for that rerun. */
 void judge_gone_effects(struct run *run);
-/* After a signal. An excuse can take a rerun, and if that was interrupted, a violation may have passed as excused. */
-void judge_interruption(struct run *run);
 /* Makes the findings, from the rows and the analysis. */
 void judge_findings(struct run *run);
 

@@ -4,7 +4,6 @@
 #include "sim/analysis/requests.h"
 #include "sim/analysis/weak_reads.h"
 #include "sim/check/data/timelines.h"
-#include "sim/judge/rules/rules.h"
 #include "sim/load/judged.h"
 #include "sim/measure/time/interval.h"
 #include "sim/run/checks/claimed.h"

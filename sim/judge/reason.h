@@ -28,40 +28,54 @@ enum reason_code {
     REASON_BEYOND_CLAIMED_STEPS,  /* the step names[0], in the line figures[0] */
     REASON_FAULTS_AT_END,
     REASON_CLIENTS_AT_END,
-    REASON_FAILS_MAYBE_BY_OVERLOAD,
     REASON_NO_ASSERTIONS_WRITTEN,
 
-    /* ---- Claims that are violated, but rest on a broken assumption ---- */
-    REASON_CLOCK_DRIFTS,
+    /* ---- Events that break an assumption of a claim ---- */
+    REASON_CLOCK_DRIFTS,        /* that of the node names[0], by figures[0] ppm, from times[0] on */
     REASON_CLOCKS_DIFFER,       /* by the parameter names[0], or more */
     REASON_CLOCKS_DIFFER_AFTER, /* likewise, after the fault names[1] */
-    REASON_DISKS_LIE,
-    REASON_UNSAFE_DEPENDENCY,
-    REASON_UNSAFE_CLIENTS,
-    REASON_NODES_HALTED,
-    REASON_OVERLOAD,
+    REASON_DISKS_LIE,           /* in the fault names[0], at times[0] */
+    /* The system names[0], with what it got at times[0]. */
+    REASON_DEPENDENCY_LOSES_WRITE,
+    REASON_DEPENDENCY_IS_STALE, /* at times[1] */
+    REASON_DEPENDENCY_LOSES_MESSAGE,
+    REASON_DEPENDENCY_REPEATS_ORDER,
+    /* The client names[0], at times[0]. */
+    REASON_CONSUMER_CRASHES,
+    REASON_CONSUMER_IS_SILENT,
+    REASON_MESSAGE_REDELIVERED,
+    REASON_CLIENT_RETRIES,
+    REASON_NODES_HALTED,     /* such as names[0] */
+    REASON_OVERLOAD,         /* the resource names[1] of the node names[0] has the share figures[0], from times[0] on */
+    REASON_SLOW_MESSAGE,     /* from names[0] to names[1] in times[0], with a timeout of figures[0] seconds */
+    REASON_SLOW_SYNC,        /* likewise, at names[0] */
+    REASON_SLOW_SERVICE,     /* likewise, at names[0] */
+    REASON_REPLIES_LATE,     /* figures[0] */
+    REASON_MESSAGES_LOST,    /* figures[0] */
+    REASON_FAILS_FROM_START, /* the share figures[0] */
     REASON_SLOW_ROUND_TRIP,
-    REASON_NEEDS_MORE_TIME,
+    REASON_NEEDS_MORE_TIME, /* it holds in a run that is times[0] longer */
+    REASON_EXCUSE_UNKNOWN,  /* this one makes the claim inconclusive */
 
-    /* ---- Limits on metrics ---- */
+    /* ---- Limits on metrics, and the ends of their figures ---- */
     REASON_NO_SAMPLES,
     REASON_NO_INPUTS,
     REASON_TABLE_NEVER_CHANGES,
     REASON_FAILURES_ARE_SLOWER, /* figures[0] is their share */
-    REASON_STALENESS_UNKNOWN,   /* it may be figures[0], in `unit` */
-    REASON_LOSS_UNDERCOUNTED,   /* it is figures[0] if clients stop at times[0] */
+    REASON_STALENESS_UNKNOWN,
+    REASON_LOSS_UNDERCOUNTED, /* more are lost if clients stop at times[0] */
+    REASON_LOSS_NOT_REPEATED,
     /* figures[0] requests hang, for up to figures[1] seconds. If none does, names[0] says what has not ended. */
     REASON_UNFINISHED_BREAKS_LIMIT,
     REASON_UNFINISHED_MAY_BREAK_LIMIT,
-    REASON_UNFINISHED_MAY_FAIL,  /* and then the share figures[2] succeeds */
+    REASON_UNFINISHED_MAY_FAIL,
     REASON_CLOSED_LOAD_OUTAGE,   /* for the share figures[0] of the time */
     REASON_CLOSED_LOAD_BLOCKED,  /* likewise */
     REASON_SHORT_OUTAGE,         /* the metric leaves out those below figures[0] seconds */
     REASON_SHORT_OUTAGES_POOLED, /* likewise, and the table of service does not tell the workloads apart */
     REASON_REGION_UNSERVED,      /* names[0] is served for the share figures[0]; names[1] is its kind of request */
     REASON_SOME_REQUESTS_FAIL,   /* the share figures[0] */
-    REASON_GAP_TURNS_VALUE,      /* names[0] is the gap of the model */
-    REASON_GAP_TURNS_VERDICT,    /* likewise */
+    REASON_GAP,                  /* names[0] is the gap of the model */
 
     /* ---- Limits on a loss ---- */
     REASON_NO_FAULT,
@@ -95,6 +109,7 @@ enum reason_code {
     /* ---- The whole run ---- */
     REASON_STOPPED,
     REASON_OUTLIVES_PRODUCT, /* a node has come back that stays down in its product, so no damage counts */
+    REASON_SETTING_DROPPED,  /* names[0] */
     REASON_STEPS_UNJUDGED,
     REASON_SILENT_WORKLOAD, /* names[0] */
     REASON_NO_SUCCESS,

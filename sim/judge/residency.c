@@ -1,7 +1,6 @@
 #include "sim/judge/residency.h"
 
 #include "sim/base/memory.h"
-#include "sim/judge/rules/rules.h"
 #include "sim/scenario/places/regions.h"
 
 #include <stdlib.h>

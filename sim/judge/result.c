@@ -1,7 +1,41 @@
 #include "sim/judge/result.h"
 
+#include "sim/analysis/product_gaps.h"
 #include "sim/check/checks.h"
 #include "sim/judge/findings/finding.h"
+
+#include <math.h>
+
+/* ---- Rows ---- */
+
+struct run_expectation row_inconclusive(struct run_expectation row, struct reason reason) {
+    row.verdict = VERDICT_INCONCLUSIVE;
+    row.reason = reason;
+    return row;
+}
+
+struct run_expectation row_violated(struct run_expectation row, struct reason reason) {
+    row.verdict = VERDICT_VIOLATED;
+    row.reason = reason;
+    return row;
+}
+
+struct run_expectation row_of_figure(const struct expectation *limit, double value, struct bounds bounds) {
+    struct run_expectation row = {limit, bounds_verdict(&bounds, limit), .has_value = isfinite(value),
+                                  .bounds = bounds};
+    row.value = row.has_value ? value : 0;
+    if (row.verdict != VERDICT_HOLDS || !row.has_value) {
+        row.reason = bounds_reason(&bounds, value, limit);
+    }
+    return row;
+}
+
+const struct open_gap *result_open_gaps(const struct run *run) {
+    if (run->result->gaps == nullptr) {
+        run->result->gaps = gaps_list_open(run);
+    }
+    return run->result->gaps;
+}
 
 /* ---- The verdict ---- */
 

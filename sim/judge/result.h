@@ -4,6 +4,7 @@
 #define SIM_JUDGE_RESULT_H
 
 #include "sim/check/finding_kinds.h"
+#include "sim/judge/bounds.h"
 #include "sim/judge/reason.h"
 #include "sim/run/run.h"
 
@@ -49,8 +50,9 @@ struct run_expectation {
     enum verdict verdict;
     enum row_weight weight;
     bool has_value;
-    bool is_gone; /* the expected effect is gone, but that counts as holding because the scenario was changed */
-    double value; /* value of a metric, or of touched.total */
+    bool is_gone;         /* the expected effect is gone, but that counts as holding because the scenario was changed */
+    double value;         /* value of a metric, or of touched.total */
+    struct bounds bounds; /* of that figure; both are 0 for a row without one */
     struct reason reason;
 };
 
@@ -76,6 +78,13 @@ struct run_result {
     const struct open_gap *gaps; /* sim/analysis/product_gaps.h; nullptr until requested */
     struct pacelc **pacelc;      /* one per system, by pacelc.h; nullptr until requested */
 };
+
+/* The row with this verdict. The last one judges it by the ends of its figure. */
+[[nodiscard]] struct run_expectation row_inconclusive(struct run_expectation row, struct reason reason);
+[[nodiscard]] struct run_expectation row_violated(struct run_expectation row, struct reason reason);
+[[nodiscard]] struct run_expectation row_of_figure(const struct expectation *limit, double value, struct bounds bounds);
+
+const struct open_gap *result_open_gaps(const struct run *run); /* gaps_list_open, which it asks only once */
 
 /* The worst of the rows that count, and of the findings by their level: violated, then inconclusive, then holds. */
 [[nodiscard]] enum verdict result_verdict(const struct run_result *result);

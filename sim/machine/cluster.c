@@ -410,6 +410,32 @@ node_id cluster_leader(const struct cluster *cluster, uint32_t system) {
     return leader;
 }
 
+static bool has_caller(const struct cluster *cluster, const struct system_config *system, node_id node) {
+    for (node_id other = cluster->config->node_count + cluster->config->client_count; other-- > 0;) {
+        if (!system_has_node(system, other) && cluster_can_talk(cluster, other, node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+node_id cluster_serving_leader(const struct cluster *cluster, uint32_t system) {
+    const struct system_config *config = &cluster->config->systems[system];
+    const node_id newest = cluster_leader(cluster, system);
+    node_id leader = NODE_NONE;
+    if (newest == NODE_NONE || cluster->nodes[newest].has_served_in_term) {
+        return newest;
+    }
+    for (node_id id = config->first_node; id < config->first_node + config->nodes; id++) {
+        const struct node *node = &cluster->nodes[id];
+        if (node->is_up && node->role == ROLE_LEADER && node->has_served_in_term && has_caller(cluster, config, id) &&
+            (leader == NODE_NONE || node->term > cluster->nodes[leader].term)) {
+            leader = id;
+        }
+    }
+    return leader != NODE_NONE ? leader : newest;
+}
+
 bool cluster_awaits_first_leader(const struct cluster *cluster, uint32_t system) {
     assert(system < cluster->config->system_count);
     return cluster->config->systems[system].is_awaited && !cluster->has_had_leader[system];

@@ -25,6 +25,7 @@ struct cluster_config {
     struct inputs inputs;
     const struct data_range *data; /* initial contents of stores; if ranges overlap, the first counts */
     uint32_t data_count;
+    bool draws_phases; /* node_arm_periodic */
 };
 
 /* One copy of a message in flight; a duplicate has a notice of its own. A node's messages to itself do not use the
@@ -52,6 +53,8 @@ struct cluster_observer {
     /* The message has reached the machine; it may still wait for a core. */
     void (*delivered)(void *context, const struct message_notice *notice);
     void (*lost)(void *context, const struct message_notice *notice);
+    /* A sync, or else the service of one input on a core, begins now. */
+    void (*works)(void *context, node_id node, bool is_sync, sim_time takes);
     void (*violated)(void *context, const char *invariant); /* a model's own, or "assertion"; the first time */
 };
 
@@ -169,6 +172,8 @@ sim_time cluster_wall(const struct cluster *cluster, node_id endpoint); /* like 
 sim_time cluster_wall_at(const struct cluster *cluster, node_id endpoint, sim_time at);
 /* The live leader with the highest term, or NODE_NONE. */
 node_id cluster_leader(const struct cluster *cluster, uint32_t system);
+/* The same, but one that has served nobody yields to an older leader that has, and that callers still reach. */
+node_id cluster_serving_leader(const struct cluster *cluster, uint32_t system);
 /* Reports which model handler is running; false if none is. Safe to call in a signal handler, for crash reports. */
 struct running_handler {
     const char *model;   /* its name */

@@ -21,7 +21,8 @@ struct evidence {
     const struct measures_config *config;
     const struct fault_occurrence *occurrences;
     uint32_t occurrence_count;
-    sim_time ended; /* end of the run */
+    sim_time ended;     /* end of the run */
+    sim_time inspected; /* when the nodes' data is read: later, if the run has gone on to settle */
     /* By workload: the system that stores its data; NULL: each workload's data is in the system that it calls. */
     const uint32_t *keepers;
     const bool *has_no_data;               /* by workload: no system stores what it writes; NULL: all have data */

@@ -153,6 +153,7 @@ void measures_finish(struct measures *measures) {
     assert(measures->occurrences == NULL);
     sim_time now = world_now(cluster_world(measures->cluster));
     evidence->ended = now < evidence->config->duration ? now : evidence->config->duration;
+    evidence->inspected = now;
     evidence->occurrence_count = cluster_occurrence_count(measures->cluster);
     measures->occurrences = memory_new(evidence->occurrence_count, sizeof *measures->occurrences);
     for (uint32_t i = 0; i < evidence->occurrence_count; i++) {

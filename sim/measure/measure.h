@@ -246,6 +246,13 @@ sim_time measures_worked_at(const struct measures *measures, uint32_t system);
 bool measures_has_backlog(const struct measures *measures, uint32_t system, sim_time patience);
 /* Keys that still have a value long after their lifetime (lost_outlived_keys). False if no key can be judged. */
 bool measures_outlived(const struct measures *measures, sim_time since, sim_time patience, struct remains *remains);
+/* The values of a key that count at the end: those of the leader, or else of all live nodes; free() them. `*count` is 0
+ * if they are unknown. */
+int64_t *measures_final_values(const struct measures *measures, uint32_t system, uint64_t key, uint32_t *count);
+/* Whether every node of a queue or a log can tell that it does not hold the message. */
+bool measures_lacks_message(const struct measures *measures, uint32_t system, uint64_t topic, uint64_t group,
+                            int64_t message);
+bool measures_shortest_latency(const struct measures *measures, double *seconds); /* false: no request has succeeded */
 /* The final value of a counter. If several values may count, it is the largest. Returns false if the value is
  * unknown. */
 bool measures_counter(const struct measures *measures, uint32_t system, uint64_t key, int64_t *value);

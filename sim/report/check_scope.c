@@ -89,7 +89,7 @@ static void add_claims(const struct run *run, bool are_excused, struct text *out
                 text_add(out, ", %s", run->result->unchecked[k].name);
             }
         }
-        text_add(out, " (%s)", reason_words(&run->result->unchecked[i].reason).text);
+        text_add(out, " (%s)", unchecked_claim_words(&run->result->unchecked[i]).text);
         joint = "; ";
     }
 }
@@ -112,4 +112,16 @@ void check_scope_add_excused(const struct run *run, struct text *out) {
 
 void check_scope_add_unchecked(const struct run *run, struct text *out) {
     add_claims(run, false, out);
+}
+
+const char *const claim_condition_words[CLAIM_CONDITIONS] = {
+    [CONDITION_OF_CLOCKS] = "clocks are accurate",
+    [CONDITION_OF_DEPENDENCIES] = "the systems that it uses lose no data, and return none that is old",
+    [CONDITION_OF_CLIENTS] = "no client crashes or retries at a bad moment",
+    [CONDITION_OF_REGION] = "a client stays in its region"};
+
+/* The others have findings of their own. */
+const char *check_scope_condition(const struct run *run, const struct run_check *check) {
+    const bool is_regional = check->result.verdict == VERDICT_HOLDS && claim_is_regional(run->scenario, check->name);
+    return is_regional ? claim_condition_words[CONDITION_OF_REGION] : nullptr;
 }

@@ -2,6 +2,7 @@
 #ifndef SIM_REPORT_CHECK_SCOPE_H
 #define SIM_REPORT_CHECK_SCOPE_H
 
+#include "sim/analysis/design_facts.h"
 #include "sim/judge/result.h"
 #include "sim/run/run.h"
 
@@ -20,5 +21,9 @@ void check_scope_add_excused(const struct run *run, struct text *out); /* "linea
 
 /* "expiry, exactly-once (no chance to fail); progress (...)": the other entries, by their reasons. */
 void check_scope_add_unchecked(const struct run *run, struct text *out);
+
+/* The condition under which a check that holds is guaranteed, for the reports; nullptr: none that they show there. */
+const char *check_scope_condition(const struct run *run, const struct run_check *check);
+extern const char *const claim_condition_words[CLAIM_CONDITIONS]; /* each follows "as long as" */
 
 #endif

@@ -1,6 +1,7 @@
 #include "sim/report/expectation.h"
 
 #include "sim/measure/metric.h"
+#include "sim/report/metric_words.h"
 #include "sim/report/reasons.h"
 #include "sim/run/words/phrase.h"
 
@@ -185,10 +186,10 @@ void expectation_result(const struct run_expectation *judged, struct text *out) 
         units_print(value, sizeof value, unit_of(judged->expectation), judged->value);
     }
     bool is_per_million = judged->value > 0 && metric_is_per_million(judged->expectation->subject);
-    text_add(out, "%s%s", value, is_per_million ? " per million" : "");
+    const struct phrase ends = bounds_words(unit_of(judged->expectation), &judged->bounds);
+    text_add(out, "%s%s", ends.text[0] != '\0' ? ends.text : value, is_per_million ? " per million" : "");
     if (judged->verdict != VERDICT_HOLDS && judged->reason.code != REASON_NONE && !judged->expectation->is_effect) {
-        const bool is_clause = expectation_is_rto(judged->expectation) || expectation_is_rpo(judged->expectation);
-        text_add(out, is_clause ? "; %s" : " is %s", reason_words(&judged->reason).text);
+        text_add(out, "; %s", reason_words(&judged->reason).text);
     }
 }
 

@@ -117,6 +117,10 @@ struct phrase goal_reached_words(const struct run_expectation *judged) {
     if (goal->kind != EXPECT_METRIC || !judged->has_value) {
         return phrase_of("%s", "");
     }
+    const struct phrase ends = bounds_words(metric_unit(goal->subject), &judged->bounds);
+    if (ends.text[0] != '\0') {
+        return ends;
+    }
     struct phrase reached = metric_value_words(goal->subject, judged->value);
     if (judged->verdict == VERDICT_VIOLATED && phrase_ends_with(metric_bound_words(goal).text, reached.text)) {
         struct text exact = {0};
@@ -172,7 +176,7 @@ static struct goal_line line_of(const struct run *run, const struct run_expectat
         reached = phrase_of("nothing to measure");
     } else if (goal->kind == EXPECT_LINES) {
         reached = reason_words(&judged->reason);
-    } else if (judged->verdict == VERDICT_INCONCLUSIVE) {
+    } else if (judged->verdict == VERDICT_INCONCLUSIVE && judged->bounds.low.value == judged->bounds.high.value) {
         reached = phrase_of("this run does not tell");
     }
     const enum goal_state known = is_missed ? GOAL_MISSED : GOAL_MET;

@@ -2,7 +2,6 @@
 
 #include "sim/machine/operation.h"
 #include "sim/measure/additions.h"
-#include "sim/measure/cut_off.h"
 
 #include <ctype.h>
 #include <math.h>
@@ -191,27 +190,29 @@ const char *metric_value_form(const char *metric) {
     return forms[metric_unit(metric)];
 }
 
-bool metric_print_bounded(char *text, size_t size, const struct measures *measures, const char *metric,
+struct phrase bounds_words(enum unit unit, const struct bounds *bounds) {
+    char low[32], high[32];
+    if (bounds->low.value == bounds->high.value) {
+        return (struct phrase){""};
+    }
+    units_print(low, sizeof low, unit, bounds->low.value);
+    if (isinf(bounds->high.value)) {
+        return phrase_of("at least %s", low);
+    }
+    units_print(high, sizeof high, unit, bounds->high.value);
+    return text_is_same(low, high) ? (struct phrase){""} : phrase_of("%s to %s", low, high);
+}
+
+bool metric_print_bounded(char *text, size_t size, const struct run *run, const char *metric,
                           const struct window *window) {
-    const double much_more = 2; /* a few late requests move a quantile a little, which is no news */
-    const struct cut_off cut_off = measures_cut_off(measures, metric, window);
-    const enum unit unit = metric_unit(metric);
-    char best[32], worst[32];
-    metric_print(best, sizeof best, metric, cut_off.best);
-    if (cut_off.failed_share > 0) {
-        snprintf(text, size, "%s fail", phrase_share(cut_off.failed_share).text);
-        return true;
+    const struct measurement figure = measurement_of_metric(run, metric, window);
+    const struct phrase ends = bounds_words(metric_unit(metric), &figure.bounds);
+    if (figure.is_known && figure.bounds.high.reason.code == REASON_FAILURES_ARE_SLOWER) {
+        snprintf(text, size, "%s fail", phrase_share(figure.bounds.high.reason.figures[0]).text);
+    } else if (figure.is_known && ends.text[0] != '\0') {
+        snprintf(text, size, "%.*s", (int)size - 1, ends.text);
+    } else {
+        metric_print(text, size, metric, figure.is_known ? figure.value : (double)NAN);
     }
-    if (unit == UNIT_SHARE && cut_off.is_hidden) {
-        snprintf(text, size, "%s to %s", metric_print(worst, sizeof worst, metric, cut_off.worst), best);
-        return true;
-    }
-    if (unit == UNIT_SECONDS && cut_off.reason != NULL && cut_off.worst > much_more * cut_off.best) {
-        snprintf(text, size, "at least %s", best);
-        return true;
-    }
-    double value;
-    const bool has_value = measures_value(measures, metric, window, &value);
-    metric_print(text, size, metric, has_value ? value : (double)NAN);
-    return has_value;
+    return figure.is_known;
 }

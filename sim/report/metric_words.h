@@ -2,6 +2,7 @@
 #ifndef SIM_REPORT_METRIC_WORDS_H
 #define SIM_REPORT_METRIC_WORDS_H
 
+#include "sim/judge/measurement.h"
 #include "sim/measure/measure.h"
 #include "sim/run/words/phrase.h"
 #include "sim/scenario/scenario.h"
@@ -25,9 +26,11 @@ struct phrase metric_meaning_words(const struct scenario *scenario, const char *
 /* The row's name for a metric of a kind of operation or of an endpoint, such as "latency.p99"; otherwise "". */
 const char *metric_of_requests(const char *name);
 
-/* Prints a value of a metric as metric_print does, but "at least 8 s" or "68% to 100%" if the end cuts it off, and
- * "3% fail" for a latency that failures reach. False, and "-", if there is none of these. */
-bool metric_print_bounded(char *text, size_t size, const struct measures *measures, const char *metric,
+/* "at least 8 s" or "68% to 100%"; "": both ends look alike. */
+struct phrase bounds_words(enum unit unit, const struct bounds *bounds);
+/* Prints a value of a metric as metric_print does, or both its ends, or "3% fail" for a latency that failures reach.
+ * False, and "-", if there is none of these. */
+bool metric_print_bounded(char *text, size_t size, const struct run *run, const char *metric,
                           const struct window *window);
 
 #endif

@@ -37,43 +37,60 @@ static const char *const sentences[REASON_CODES] = {
     [REASON_BEYOND_CLAIMED_STEPS] = "not claimed after \"{name}\" in line {number}",
     [REASON_FAULTS_AT_END] = "the run must end with 3.5 s without faults",
     [REASON_CLIENTS_AT_END] = "the run must end with 3.5 s without clients",
-    [REASON_FAILS_MAYBE_BY_OVERLOAD] = "requests fail, but overload or timeouts that are too short can cause that",
     [REASON_NO_ASSERTIONS_WRITTEN] =
         "the program opened the file for assertions, which stayed empty; does it flush its lines?",
-    [REASON_CLOCK_DRIFTS] = "violated, but a clock drifts by more than " CLAIMED_DRIFT_PARAMETER,
-    [REASON_CLOCKS_DIFFER] = "violated, but the nodes' clocks differ by {name} or more",
-    [REASON_CLOCKS_DIFFER_AFTER] = "violated, but after {second_name} the nodes' clocks differ by {name} or more",
-    [REASON_DISKS_LIE] = "violated, but the disks acknowledge writes before they are durable",
-    [REASON_UNSAFE_DEPENDENCY] = "violated, but a system that it uses may lose data or return old data",
-    [REASON_UNSAFE_CLIENTS] = "violated, but the way in which clients acknowledge or retry can cause that",
-    [REASON_NODES_HALTED] = "violated, but a full disk has halted nodes, and nothing restarts them",
-    [REASON_OVERLOAD] = "violated, but overload or timeouts that are too short can cause that",
-    [REASON_SLOW_ROUND_TRIP] = "violated, but a round trip outlasts the election timeout",
-    [REASON_NEEDS_MORE_TIME] = "violated at the end, but more time may mend that",
+    [REASON_CLOCK_DRIFTS] =
+        "the clock of {name} drifts by {count} ppm from {clock} on, which exceeds " CLAIMED_DRIFT_PARAMETER,
+    [REASON_CLOCKS_DIFFER] = "the nodes' clocks differ by {name} or more",
+    [REASON_CLOCKS_DIFFER_AFTER] = "after {second_name} the nodes' clocks differ by {name} or more",
+    [REASON_DISKS_LIE] = "the fault \"{name}\" at {clock} destroys writes that the disks had acknowledged",
+    [REASON_DEPENDENCY_LOSES_WRITE] = "{name} loses a write that it acknowledged at {exact}",
+    [REASON_DEPENDENCY_IS_STALE] = "a reply of {name} at {second_exact} lacks a write that it acknowledged at {exact}",
+    [REASON_DEPENDENCY_LOSES_MESSAGE] = "{name} loses a message that it acknowledged at {exact}",
+    [REASON_DEPENDENCY_REPEATS_ORDER] = "{name} gets an order again at {exact}, and does not recognise it",
+    [REASON_CONSUMER_CRASHES] = "{name} crashes by {exact}, and does not acknowledge in one step with its work",
+    [REASON_CONSUMER_IS_SILENT] = "{name} never acknowledges the message that it gets at {exact}",
+    [REASON_MESSAGE_REDELIVERED] =
+        "{name} gets a message again at {exact}, and does not acknowledge in one step with its work",
+    [REASON_CLIENT_RETRIES] = "{name} retries its request of {exact}",
+    [REASON_NODES_HALTED] = "a full disk has halted {name}, and nothing restarts it",
+    [REASON_OVERLOAD] = "{name} is overloaded from {clock} on, with {second_name} {share} busy",
+    [REASON_SLOW_MESSAGE] = "a message from {name} to {second_name} takes {time}, too long for a timeout of {seconds}",
+    [REASON_SLOW_SYNC] = "a sync at {name} takes {time}, too long for a timeout of {seconds}",
+    [REASON_SLOW_SERVICE] = "{name} works on one message for {time}, too long for a timeout of {seconds}",
+    [REASON_REPLIES_LATE] = "{count} {reply comes|replies come} after the caller has given up",
+    [REASON_MESSAGES_LOST] = "the network or a full queue drops {count} {message|messages}",
+    [REASON_FAILS_FROM_START] = "{share} of the requests fail from the start, without a fault",
+    [REASON_SLOW_ROUND_TRIP] = "a round trip outlasts the election timeout",
+    [REASON_NEEDS_MORE_TIME] = "it is not in a run that goes on for another {time}",
+    [REASON_EXCUSE_UNKNOWN] = "violated, but the run could not be repeated to see whether it broke an assumption; add "
+                              "the check to \"expect\"",
     [REASON_NO_SAMPLES] = "it has no samples",
     [REASON_NO_INPUTS] = "it has no samples: no input reached a node with service times",
     [REASON_TABLE_NEVER_CHANGES] = "no endpoint always changes this table; the check at-least-once can name one",
     [REASON_FAILURES_ARE_SLOWER] = "a failed request counts as slower than that, and {share} fail",
-    [REASON_STALENESS_UNKNOWN] = "a lower bound, and it may be up to {value}: " STALE_CEILING_REASON,
-    [REASON_LOSS_UNDERCOUNTED] = "later writes hide losses: it is {number} if clients stop at the fault at {exact}",
-    [REASON_UNFINISHED_BREAKS_LIMIT] = "a lower bound: {unfinished}",
-    [REASON_UNFINISHED_MAY_BREAK_LIMIT] = "a lower bound: {unfinished}; give the run a longer \"duration\"",
-    [REASON_UNFINISHED_MAY_FAIL] = "in doubt: {unfinished}. If they fail, {third_share} succeed; give the run a longer "
-                                   "\"duration\", or the clients a shorter \"deadline\"",
+    [REASON_STALENESS_UNKNOWN] = STALE_CEILING_REASON,
+    [REASON_LOSS_UNDERCOUNTED] = "later writes hide losses, which show if clients stop at the fault at {exact}",
+    [REASON_LOSS_NOT_REPEATED] = "later writes can hide a loss, and the run could not be repeated without them",
+    [REASON_UNFINISHED_BREAKS_LIMIT] = "{unfinished}",
+    [REASON_UNFINISHED_MAY_BREAK_LIMIT] = "{unfinished}; give the run a longer \"duration\"",
+    [REASON_UNFINISHED_MAY_FAIL] =
+        "{unfinished}; give the run a longer \"duration\", or the clients a shorter \"deadline\"",
     [REASON_CLOSED_LOAD_OUTAGE] =
-        "by count, but none succeeds for {share} of the time, and blocked clients hardly ask. Limit the metric "
+        "none succeeds for {share} of the time, and blocked clients hardly ask. Limit the metric "
         "\"availability\", which goes by time, or give the workload \"arrivals\" with a rate",
-    [REASON_CLOSED_LOAD_BLOCKED] = "by count, but clients are blocked for at least {share} of their time, and hardly "
+    [REASON_CLOSED_LOAD_BLOCKED] = "clients are blocked for at least {share} of their time, and hardly "
                                    "ask then. Give the workload \"arrivals\" with a rate",
-    [REASON_SHORT_OUTAGE] = "a stop; the metric leaves out those below {seconds}",
+    [REASON_SHORT_OUTAGE] = "it is a stop, and the metric leaves out those below {seconds}",
     [REASON_SHORT_OUTAGES_POOLED] =
         "the metric leaves out stops below {seconds}; set \"outage_after\" to the limit, or less",
-    [REASON_REGION_UNSERVED] = "the time in which any region is served, but {name} is served for {share} of it. To "
-                               "count requests, limit the metric \"nines\", or \"{second_name}.availability\"",
-    [REASON_SOME_REQUESTS_FAIL] = "the time in which some requests succeed, but {share} of them fail. To count "
-                                  "requests, limit the metric \"nines\"",
-    [REASON_GAP_TURNS_VALUE] = "in doubt, because the model lacks {name}",
-    [REASON_GAP_TURNS_VERDICT] = "it is in doubt, because the model lacks {name}",
+    [REASON_REGION_UNSERVED] =
+        "the metric is the time in which any region is served, but {name} is served for {share} of it. To "
+        "count requests, limit the metric \"nines\", or \"{second_name}.availability\"",
+    [REASON_SOME_REQUESTS_FAIL] =
+        "the metric is the time in which some requests succeed, but {share} of them fail. To count "
+        "requests, limit the metric \"nines\"",
+    [REASON_GAP] = "the model lacks {name}",
     [REASON_NO_FAULT] = "the run has no fault",
     [REASON_NO_COPY_OF_ANY_KEY] = "no copy of any key is left",
     [REASON_NO_COPY_OF_SOME_KEYS] = "no copy of some keys is left",
@@ -102,6 +119,7 @@ static const char *const sentences[REASON_CODES] = {
     [REASON_EFFECT_INTERRUPTED] = unconfirmed_effect,
     [REASON_STOPPED] = "the run was stopped",
     [REASON_OUTLIVES_PRODUCT] = "a node has come back that stays down in its product",
+    [REASON_SETTING_DROPPED] = "the model drops \"{name}\", so the run does not test what the scenario says",
     [REASON_STEPS_UNJUDGED] = "no check judged the steps",
     [REASON_SILENT_WORKLOAD] = "a workload sent no request",
     [REASON_NO_SUCCESS] = "no request succeeded",
@@ -156,8 +174,8 @@ static void add_field(const void *context, const char *field, struct text *out) 
         text_add(out, "%.0f", reason->figures[0]);
     } else if (text_is_same(field, "count")) {
         text_add(out, "%s", phrase_count(reason->figures[0]).text);
-    } else if (text_is_same(field, "share") || text_is_same(field, "third_share")) {
-        text_add(out, "%s", phrase_share(reason->figures[text_is_same(field, "share") ? 0 : 2]).text);
+    } else if (text_is_same(field, "share")) {
+        text_add(out, "%s", phrase_share(reason->figures[0]).text);
     } else if (text_is_same(field, "seconds")) {
         text_add(out, "%s", phrase_seconds(reason->figures[0]).text);
     } else if (text_is_same(field, "value")) {
@@ -166,8 +184,8 @@ static void add_field(const void *context, const char *field, struct text *out) 
         text_add(out, "%s", phrase_time(reason->times[0]).text);
     } else if (text_is_same(field, "clock")) {
         text_add(out, "%s", phrase_clock(reason->times[0]).text);
-    } else if (text_is_same(field, "exact")) {
-        text_add(out, "%s", verdict_time(text, reason->times[0]));
+    } else if (text_is_same(field, "exact") || text_is_same(field, "second_exact")) {
+        text_add(out, "%s", verdict_time(text, reason->times[text_is_same(field, "second_exact")]));
     } else {
         add_clause(reason, field, out);
     }
@@ -182,6 +200,10 @@ struct phrase reason_words(const struct reason *reason) {
     [[gnu::cleanup(text_free)]] struct text words = {};
     reason_add_words(reason, &words);
     return phrase_of("%s", words.length > 0 ? words.bytes : "");
+}
+
+struct phrase unchecked_claim_words(const struct unchecked_claim *claim) {
+    return phrase_of("%s%s", claim->is_excused ? "violated, but " : "", reason_words(&claim->reason).text);
 }
 
 /* ---- Checks ---- */
@@ -234,7 +256,7 @@ static struct phrase unjudged_steps_advice(const struct run_result *result) {
         return phrase_of("Nothing was tested, because no claim applies to these steps. %s", advice);
     }
     return phrase_of("Nothing was tested (%s: %s). %s", result->unchecked[0].name,
-                     reason_words(&result->unchecked[0].reason).text, advice);
+                     unchecked_claim_words(&result->unchecked[0]).text, advice);
 }
 
 struct phrase missing_evidence_advice(const struct run *run) {

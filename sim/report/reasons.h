@@ -8,6 +8,7 @@
 
 /* A clause without a full stop; nothing for REASON_NONE. */
 void reason_add_words(const struct reason *reason, struct text *out);
+struct phrase unchecked_claim_words(const struct unchecked_claim *claim); /* why it does not count */
 struct phrase reason_words(const struct reason *reason);
 
 /* Why a check has its verdict: its counterexample, or its reason. Lines are separated by '\n'. "" if it holds. */

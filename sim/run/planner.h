@@ -45,7 +45,11 @@ struct rerun {
     bool needs_claims;
     const struct evaluation_plan *plan; /* nullptr: it makes no findings */
 
-    /* Writes the answer. The run is freed afterwards, so the answer must not point into it. */
+    void (*watch)(void *watcher, struct run *run); /* is called before its nodes boot; may be nullptr */
+    void *watcher;
+
+    /* Writes the answer. The run is freed afterwards, so the answer must not point into it.
+     * nullptr: the watcher has it. */
     void (*read)(const struct run *run, const struct rerun *rerun, void *answer);
     const void *context; /* for `read` */
 };

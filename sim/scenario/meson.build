@@ -27,6 +27,7 @@ sources = [
   'read/additions.c',
   'read/alias.c',
   'read/count_limits.c',
+  'read/dropped_settings.c',
   'read/existing_data.c',
   'read/field.c',
   'read/idle_machines.c',

@@ -201,8 +201,10 @@ struct scenario {
      * challenge is left out. */
     const char *resolved;
     uint64_t written_hash; /* like scenario_hash, but before anything was filled in; 0: it was not read from a text */
-    const char *warnings;  /* lines about settings that are valid but probably not intended; "": none */
-    struct arena arena;    /* holds all of the above */
+    /* A stored file may have a setting or an operation that its model drops, which a new one may not; NULL: none. */
+    const char *dropped;
+    const char *warnings; /* lines about settings that are valid but probably not intended; "": none */
+    struct arena arena;   /* holds all of the above */
 };
 
 /* The models that scenarios can name. */

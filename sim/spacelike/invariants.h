@@ -15,7 +15,8 @@ struct observer; /* sees all nodes of one system, and cannot change them */
  *
  * `check` runs after each step of a node, once for each key of that step: the key of its request, the KEY_FIELDs of its
  * message, and those of the entries whose timers have fired. After a step without a key, such as a restart, it runs for
- * all keys that steps have had so far. It first runs when all nodes of the system have started. */
+ * all keys that steps have had so far. It first runs when all nodes of the system have started. If it never asks for
+ * the state of a node that is up, it has had no chance to fail, and is inconclusive. */
 struct model_invariant {
     const char *name;                                  /* "one-value-per-ballot" */
     void (*check)(struct observer *all, uint64_t key); /* NULL: only node_violate reports it */

@@ -46,6 +46,12 @@ sim_time node_wall(const struct node *node); /* wall clock: it may be skewed, an
 /* Arms timer `timer` (its index in the model's table) to fire after `delay` on the node's monotonic clock. If the timer
  * is already armed, the new time replaces the old one. Re-arming is very cheap. */
 void node_arm(struct node *node, uint32_t timer, sim_time delay);
+/* The same for a timer that repeats, such as a heartbeat. A real system has run for long when a fault comes, so the
+ * first period of a run is cut short at random, unless the defaults are "textbook". */
+void node_arm_periodic(struct node *node, uint32_t timer, sim_time period);
+/* For periodic work without a timer of its own: a time from 1 ns to `period`, which depends only on the seed and on the
+ * system. It is `period` with the defaults "textbook". */
+sim_time node_phase(const struct node *node, sim_time period);
 void node_cancel(struct node *node, uint32_t timer);
 bool node_is_armed(const struct node *node, uint32_t timer);
 

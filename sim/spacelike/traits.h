@@ -40,7 +40,12 @@ enum trait_kind {
     TRAIT_COPIES_TO_EMPTY, /* it copies them to a node that lacks them; otherwise they are restored before it starts */
     TRAIT_FAILOVER_WAIT,   /* `parameter` is a wait that a failover takes in addition to the election timeout */
     TRAIT_OFF_AT_ZERO,     /* `parameter` is the period or the timeout of a repair, which 0 turns off */
-    TRAIT_SKEW_BOUND       /* claims about data assume that the nodes' wall clocks differ by less than `parameter` */
+    TRAIT_SKEW_BOUND,      /* claims about data assume that the nodes' wall clocks differ by less than `parameter` */
+    TRAIT_LOCAL_SESSIONS,  /* its session guarantees hold only for a client that stays in one region */
+    TRAIT_BEARS_STALE_READS, /* its claims assume that the stores that it uses lose no write, but not fresh reads */
+    /* A scenario that needs what these two name is refused. */
+    TRAIT_LACKS_OPERATIONS, /* `parameter` has keys of a workload's "mix", separated by spaces */
+    TRAIT_IGNORED_BY_SETS   /* `parameter` does not apply to sets */
 };
 
 struct model_trait {

@@ -9,6 +9,7 @@
 #include "sim/report/expectation.h"
 #include "sim/report/goals.h"
 #include "sim/report/headline.h"
+#include "sim/report/metric_words.h"
 #include "sim/report/reasons.h"
 #include "sim/run/words/names.h"
 #include "viz/canvas/axis.h"
@@ -432,8 +433,10 @@ static void add_metrics(const struct report *report) {
             char text[AXIS_LABEL_BYTES];
             double value;
             bool has = measures_value(measures, name, measures_window(measures, w), &value);
-            page_cell(report->out, has ? value : (double)NAN,
-                      has ? format_measured_value(text, sizeof text, metric_unit(name), value) : "");
+            const struct measurement figure = measurement_of_metric(report->run, name, measures_window(measures, w));
+            const struct phrase ends = bounds_words(metric_unit(name), &figure.bounds);
+            const char *shown = has ? format_measured_value(text, sizeof text, metric_unit(name), value) : "";
+            page_cell(report->out, has ? value : (double)NAN, has && ends.text[0] != '\0' ? ends.text : shown);
         }
         page_row_end(report->out);
     }

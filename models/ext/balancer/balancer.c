@@ -177,6 +177,15 @@ static void reconnect(struct node *node, struct balancer *balancer) {
 
 /* ---- Handlers ---- */
 
+/* Checks begin with the process. At the start of a run, their phase says when the first one is due. */
+static bool is_due_now(struct node *node, uint32_t timer, sim_time period) {
+    const sim_time wait = node_monotonic(node) == 0 ? node_phase(node, period) % period : 0;
+    if (wait > 0) {
+        node_arm(node, timer, wait);
+    }
+    return wait == 0;
+}
+
 static void start(struct node *node, void *state) {
     const struct balancer_params *params = node_params(node);
     struct balancer *balancer = state;
@@ -184,10 +193,11 @@ static void start(struct node *node, void *state) {
         pool_start(node, &balancer->pools[use], use);
     }
     balancer->started = node_monotonic(node);
-    if (params->check_every > 0) {
+    if (params->check_every > 0 && is_due_now(node, TIMER_CHECK, params->check_every)) {
         health_check(node, balancer);
     }
-    if (params->liveness_every > 0 && node_index(node) == 0) {
+    if (params->liveness_every > 0 && node_index(node) == 0 &&
+        is_due_now(node, TIMER_LIVENESS, params->liveness_every)) {
         liveness_probe(node, balancer);
     }
     if (scaling_is_on(scale_rule(params))) {

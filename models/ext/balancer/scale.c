@@ -33,7 +33,7 @@ void scale_begin(struct node *node, struct balancer *balancer) {
         const struct scaled_group group = group_of(node, &balancer->pools[use]);
         autoscaler_start(node, &balancer->pools[use].autoscaler, &group);
     }
-    node_arm(node, TIMER_SCALE, params->scale_every);
+    node_arm_periodic(node, TIMER_SCALE, params->scale_every);
 }
 
 /* Servers that are still draining return to service immediately; others have to boot. */

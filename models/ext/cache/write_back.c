@@ -39,7 +39,7 @@ static void make_dirty(struct node *node, struct cache *cache, const struct requ
     dirty->newest = *write;
     dirty->is_from_copy = is_from_copy;
     if (!node_is_armed(node, CACHE_TIMER_FLUSH)) {
-        node_arm(node, CACHE_TIMER_FLUSH, params->flush_every);
+        node_arm_periodic(node, CACHE_TIMER_FLUSH, params->flush_every);
     }
 }
 

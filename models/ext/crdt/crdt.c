@@ -77,7 +77,7 @@ static void start(struct node *node, void *state) {
     struct crdt *crdt = state;
     journal_begin(node, &crdt->journal);
     build_again(node, crdt);
-    node_arm(node, 0, params_of(node)->interval);
+    node_arm_periodic(node, 0, params_of(node)->interval);
 }
 
 static int64_t read_set(struct node *node, struct crdt *crdt, uint64_t key) {

@@ -38,7 +38,7 @@ static void start(struct node *node, void *state) {
     for (uint32_t i = 0; i < ep->nodes; i++) {
         ep->heard[i] = node_monotonic(node);
     }
-    node_arm(node, EP_TIMER_HEARTBEAT, params->heartbeat);
+    node_arm_periodic(node, EP_TIMER_HEARTBEAT, params->heartbeat);
 }
 
 static void recover(struct node *node, void *state) {

@@ -72,7 +72,7 @@ static void start(struct node *node, void *state) {
     service->has_copy = kind == MAELSTROM_SEQ_KV || kind == MAELSTROM_LWW_KV || node_index(node) == 0;
     journal_begin(node, &service->journal);
     build_again(node, service);
-    node_arm(node, 0, params_of(node)->interval);
+    node_arm_periodic(node, 0, params_of(node)->interval);
 }
 
 /* ---- A total order of changes ---- */

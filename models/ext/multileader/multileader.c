@@ -16,7 +16,7 @@ bool multileader_has_bug(const struct node *node, enum multileader_bug bug) {
 static void start(struct node *node, void *state) {
     struct multileader_node *ml = state;
     ml->conflicts = multileader_params(node)->conflicts;
-    node_arm(node, MULTILEADER_TIMER_RETRY, multileader_params(node)->retry);
+    node_arm_periodic(node, MULTILEADER_TIMER_RETRY, multileader_params(node)->retry);
 }
 
 /* After a restart, a leader does not know which of its data the others have, so it sends them everything. */

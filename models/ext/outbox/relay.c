@@ -44,7 +44,7 @@ bool outbox_is_poll_over(const struct node *node, const struct outbox *outbox) {
 
 void outbox_pause(struct node *node, struct outbox *outbox) {
     outbox->batches = 0;
-    node_arm(node, OUTBOX_TIMER_RELAY, outbox_params(node)->interval);
+    node_arm_periodic(node, OUTBOX_TIMER_RELAY, outbox_params(node)->interval);
 }
 
 /* ---- A relay that has its own rows ---- */

@@ -64,8 +64,9 @@ static void send_store_request(struct node *node, enum operation_kind kind, uint
 static void begin(struct node *node, void *state) {
     const struct plans_params *params = node_params(node);
     (void)state;
+    const sim_time phase = node_phase(node, params->every) % params->every;
     node_arm(node, node_index(node) == 0 ? TIMER_PLAN : TIMER_ENACT,
-             params->every / (sim_time)node_count(node) * (sim_time)node_index(node));
+             phase + params->every / (sim_time)node_count(node) * (sim_time)node_index(node));
 }
 
 /* Between this check and the write, another enactor may change the current plan. */

@@ -532,9 +532,15 @@ static const struct model_use uses[] = {
     {0},
 };
 
+static const struct model_trait traits[] = {
+    {TRAIT_LACKS_OPERATIONS, "delete insert append", NULL},
+    {TRAIT_NONE, NULL, NULL},
+};
+
 const struct model program_model = {
     .abi = SPACELIKE_ABI,
     .name = "program",
+    .traits = traits,
     .summary = "your own program on each node, in any language, with the JSON protocol of Maelstrom",
     .source = "jepsen-io/maelstrom, doc/protocol.md",
     .state_bytes = sizeof(struct program_state),

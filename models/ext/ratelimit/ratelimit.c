@@ -126,7 +126,7 @@ static void start(struct node *node, void *state) {
     const struct limiter_params *params = node_params(node);
     (void)state;
     if (params->where == LIMITER_SYNCED) {
-        node_arm(node, LIMITER_TIMER_SYNC, params->sync_every);
+        node_arm_periodic(node, LIMITER_TIMER_SYNC, params->sync_every);
     }
 }
 

@@ -56,7 +56,7 @@ void rpc_watch_begin(struct node *node, struct rpc *rpc, uint64_t key, int64_t v
     if (params->updates == RPC_STREAMED) {
         poll_or_watch(node, rpc, key);
     } else if (!node_is_armed(node, RPC_TIMER_POLL)) {
-        node_arm(node, RPC_TIMER_POLL, params->poll);
+        node_arm_periodic(node, RPC_TIMER_POLL, params->poll);
     }
 }
 

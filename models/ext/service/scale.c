@@ -56,7 +56,9 @@ void scale_consumers(struct server *server) {
     uint32_t self = (uint32_t)node_index(server->node);
     void **kept = journal_platform(server->journal, system);
     struct platform *platform = *kept = *kept != NULL ? *kept : new_platform(server, system);
-    sim_time now = platform->now = journal_now(server->journal), period = now - now % params->scale_every;
+    const sim_time now = platform->now = journal_now(server->journal);
+    const sim_time early = params->scale_every - node_phase(server->node, params->scale_every);
+    const sim_time period = now - (now + early) % params->scale_every;
     if (period > platform->decided_at && scaling_is_on(consumers_rule(params))) {
         platform->decided_at = period;
         decide(server, platform, system);

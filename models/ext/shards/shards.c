@@ -105,7 +105,7 @@ static void start(struct node *node, void *state) {
     shards_map_init(node, &shards->map, shards->shards);
     node_arm(node, SHARDS_TIMER_LOAD, SIM_SECOND);
     if (params->balance != SHARDS_BALANCE_OFF && node_index(node) == 0) {
-        node_arm(node, SHARDS_TIMER_BALANCE, params->balance_every);
+        node_arm_periodic(node, SHARDS_TIMER_BALANCE, params->balance_every);
     }
     if (params->joins != params->leaves) {
         sim_time left = params->reshard_at - node_monotonic(node);

@@ -69,7 +69,7 @@ void vr_become_normal(struct node *node, struct vr *vr) {
     memset(vr->acked, 0, vr->peer_count * sizeof *vr->acked);
     memset(vr->heard_of, 0, vr->peer_count * sizeof *vr->heard_of);
     vr_inherit_operations(node, vr);
-    node_arm(node, VR_TIMER_HEARTBEAT, vr_params(node)->heartbeat);
+    node_arm_periodic(node, VR_TIMER_HEARTBEAT, vr_params(node)->heartbeat);
     publish(node, vr, ROLE_LEADER);
     if (vr->commit == vr->op && vr->op > 0) { /* nothing has to be committed first */
         node_probe(node, PROBE_COMMIT, vr->commit, vr->view, 0);

@@ -64,7 +64,7 @@ void zb_become_following(struct node *node, struct zab *zab, uint32_t leader) {
     zab->leader = leader;
     zab->peers[zab->self].stage = ZB_CONNECTED;
     zb_connect(node, zab);
-    node_arm(node, ZB_TIMER_PING, zb_params(node)->ping);
+    node_arm_periodic(node, ZB_TIMER_PING, zb_params(node)->ping);
     const struct zb_params *params = zb_params(node); /* Learner.connectToLeader() waits for initLimit */
     node_arm(node, ZB_TIMER_LEADER, params->connect_retry > 0 ? params->init_limit : params->sync_limit);
 }
@@ -79,7 +79,7 @@ void zb_become_leading(struct node *node, struct zab *zab) {
     zab->epoch_start = zb_last(zab);
     zab->peers[zab->self].stage = ZB_CONNECTED;
     zab->peers[zab->self].accepted_epoch = zab->epochs.accepted;
-    node_arm(node, ZB_TIMER_PING, zb_params(node)->ping);
+    node_arm_periodic(node, ZB_TIMER_PING, zb_params(node)->ping);
     zb_notify_all(node, zab);
     zb_begin_leader_snapshot(node, zab);
     zb_go_on_leading(node, zab);

@@ -27,7 +27,8 @@ bool rf_has_synced_save(const struct node *node, const struct raft *raft) {
 void rf_plan_save(struct node *node, const struct raft *raft) {
     sim_time every = rf_params(node)->save_every;
     if (every > 0 && !node_is_armed(node, RF_TIMER_SAVE)) {
-        node_arm(node, RF_TIMER_SAVE, every - (node_monotonic(node) - raft->products->database.saved_at) % every);
+        node_arm_periodic(node, RF_TIMER_SAVE,
+                          every - (node_monotonic(node) - raft->products->database.saved_at) % every);
     }
 }
 

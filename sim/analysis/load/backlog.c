@@ -20,14 +20,17 @@ static const double deviations = 3;        /* of the noise, which growth has to 
 static const double doubt_when_full = 0.5; /* factor on the noise: growth is then likely, and needs less evidence */
 
 struct gauge {
-    double levels[MOST_LOOKS];
+    double levels[MOST_LOOKS + 1]; /* the last one is for the looks after a burst */
+    sim_time emptied;              /* the first of those looks at which it was as low as at the start; 0: none */
+    sim_time last_wait;            /* of the items that are counted afterwards: when the last one was finished */
+    sim_time shortest_wait;        /* likewise; 0: none was finished */
 };
 
 struct backlogs {
     const struct run *run;
     struct interval loaded;
     sim_time times[MOST_LOOKS];
-    uint32_t looks;
+    uint32_t looks, later_looks;
     /* By kind; then by table, by system, by system, one for all clients, and by system. */
     struct gauge *gauges[GAUGE_KIND_COUNT];
     uint32_t counts[GAUGE_KIND_COUNT];
@@ -92,6 +95,7 @@ struct backlogs *backlogs_new(const struct run *run) {
 void backlogs_carry(struct backlogs *backlogs, struct parcel *parcel) {
     parcel_carry(parcel, backlogs->times, sizeof backlogs->times);
     parcel_carry(parcel, &backlogs->looks, sizeof backlogs->looks);
+    parcel_carry(parcel, &backlogs->later_looks, sizeof backlogs->later_looks);
     parcel_carry(parcel, &backlogs->waited, sizeof backlogs->waited);
     parcel_carry(parcel, &backlogs->messages, sizeof backlogs->messages);
     parcel_carry(parcel, &backlogs->dropped_messages, sizeof backlogs->dropped_messages);
@@ -143,6 +147,18 @@ static void look_at_followers(struct backlogs *backlogs, uint32_t index, uint32_
     }
 }
 
+/* The whole load is a burst if the run goes on for at least as long after it. */
+static bool ends_early(const struct backlogs *backlogs) {
+    const struct interval loaded = backlogs->loaded;
+    return loaded.from < loaded.until && backlogs->run->scenario->duration - loaded.until >= loaded.until - loaded.from;
+}
+
+static sim_time next_later_look(const struct backlogs *backlogs) {
+    const sim_time step = (backlogs->run->scenario->duration - backlogs->loaded.until) / (MOST_LOOKS + 1);
+    const bool is_due = ends_early(backlogs) && step > 0 && backlogs->later_looks < MOST_LOOKS;
+    return is_due ? backlogs->loaded.until + step * (backlogs->later_looks + 1) : SIM_NEVER;
+}
+
 /* Each look falls at an irregular moment of its interval, so that looks never keep step with periodic work. */
 sim_time backlogs_next(const struct backlogs *backlogs) {
     const struct interval loaded = backlogs->loaded;
@@ -152,31 +168,55 @@ sim_time backlogs_next(const struct backlogs *backlogs) {
     if (look > 0 && next <= backlogs->times[look - 1]) {
         next = backlogs->times[look - 1] + 1;
     }
-    return look < MOST_LOOKS && next < loaded.until && backlogs->run->scenario->workload_count > 0 ? next : SIM_NEVER;
+    if (backlogs->run->scenario->workload_count == 0) {
+        return SIM_NEVER;
+    }
+    return look < MOST_LOOKS && next < loaded.until && backlogs->later_looks == 0 ? next : next_later_look(backlogs);
 }
 
-void backlogs_look(struct backlogs *backlogs) {
+/* What waits at a paused node is no work that the system fails to finish: the others go on without it. */
+static void read_levels(struct backlogs *backlogs, uint32_t look) {
     const struct run *run = backlogs->run;
-    const sim_time now = world_now(run->world);
-    const uint32_t look = backlogs->looks;
-    if (now < backlogs_next(backlogs) || now >= backlogs->loaded.until) {
-        return;
-    }
-    backlogs->times[backlogs->looks++] = now;
     for (uint32_t table = 0; table < backlogs->counts[GAUGE_TABLE]; table++) {
         FOR_ADDITIONS(it, evidence_additions, table_level) {
             backlogs->gauges[GAUGE_TABLE][table].levels[look] = (*it)->table_level(run, table);
         }
     }
-    for (node_id node = 0; node < cluster_node_count(run->cluster); node++) {
-        backlogs->gauges[GAUGE_CORES][cluster_system_of(run->cluster, node)].levels[look] +=
-            cluster_queue_line(run->cluster, node).waiting;
-    }
-    for (uint32_t system = 0; system < backlogs->counts[GAUGE_FOLLOWERS]; system++) {
+    for (uint32_t system = 0; system < backlogs->counts[GAUGE_CORES]; system++) {
+        backlogs->gauges[GAUGE_CORES][system].levels[look] = 0;
         look_at_followers(backlogs, system, look);
+    }
+    for (node_id node = 0; node < cluster_node_count(run->cluster); node++) {
+        if (!cluster_is_paused(run->cluster, node)) {
+            backlogs->gauges[GAUGE_CORES][cluster_system_of(run->cluster, node)].levels[look] +=
+                cluster_queue_line(run->cluster, node).waiting;
+        }
     }
     backlogs->gauges[GAUGE_CLIENTS]->levels[look] = load_under_way(run->load, backlogs->asked);
     backlogs->waited.levels[look] = load_waited_s(run->load);
+}
+
+static void look_after_burst(struct backlogs *backlogs, sim_time now) {
+    backlogs->later_looks++;
+    read_levels(backlogs, MOST_LOOKS);
+    for (uint32_t kind = 0; kind < GAUGE_KIND_COUNT; kind++) {
+        for (struct gauge *it = backlogs->gauges[kind]; it < backlogs->gauges[kind] + backlogs->counts[kind]; it++) {
+            it->emptied = it->emptied == 0 && it->levels[MOST_LOOKS] <= it->levels[0] ? now : it->emptied;
+        }
+    }
+}
+
+void backlogs_look(struct backlogs *backlogs) {
+    const sim_time now = world_now(backlogs->run->world);
+    if (now < backlogs_next(backlogs)) {
+        return;
+    }
+    if (now < backlogs->loaded.until) {
+        backlogs->times[backlogs->looks] = now;
+        read_levels(backlogs, backlogs->looks++);
+    } else if (ends_early(backlogs)) {
+        look_after_burst(backlogs, now);
+    }
 }
 
 void backlogs_follow(struct backlogs *backlogs, struct run *run) {
@@ -203,6 +243,10 @@ static uint32_t first_look_from(const struct backlogs *backlogs, sim_time time) 
 }
 
 static void add_wait(const struct backlogs *backlogs, struct gauge *gauge, sim_time from, sim_time until) {
+    gauge->last_wait = until > gauge->last_wait ? until : gauge->last_wait;
+    if (until != SIM_NEVER && (gauge->shortest_wait == 0 || until - from < gauge->shortest_wait)) {
+        gauge->shortest_wait = until - from + 1;
+    }
     for (uint32_t look = first_look_from(backlogs, from); look < backlogs->looks && backlogs->times[look] < until;
          look++) {
         gauge->levels[look]++;
@@ -459,6 +503,27 @@ static struct backlog_growth find_shed_work(const struct backlogs *backlogs) {
     return (struct backlog_growth){.shed_share = failed_share, .shed_of = requests};
 }
 
+/* A backlog also rises until the first items are done. So the time that shows growth is several times theirs. */
+static bool is_long_enough(const struct backlogs *backlogs, enum gauge_kind kind, const struct gauge *gauge,
+                           const struct calm *calm) {
+    const struct measures *measures = backlogs->run->measures;
+    double shortest_s = gauge->last_wait == 0      ? 0
+                        : gauge->shortest_wait > 0 ? (double)gauge->shortest_wait / 1e9
+                                                   : (double)INFINITY;
+    if (kind == GAUGE_CLIENTS && !measures_shortest_latency(measures, &shortest_s)) {
+        const struct load_ended ended = load_ended(backlogs->run->load);
+        shortest_s = ended.fail + ended.unknown > 0 ? 0 : (double)INFINITY;
+    }
+    return QUARTERS * shortest_s <= calm->seconds;
+}
+
+/* 0: it is not, or the system has shed work instead. */
+static sim_time find_worked_off(const struct gauge *gauge, double shed_share) {
+    const double little_shed = 0.01;
+    const sim_time at = gauge->last_wait > gauge->emptied ? gauge->last_wait : gauge->emptied;
+    return gauge->emptied > 0 && at != SIM_NEVER && shed_share <= little_shed ? at : 0;
+}
+
 struct backlog_growth backlogs_find_growth(struct backlogs *backlogs, bool is_full) {
     const struct calm calm = find_calm(backlogs);
     FOR_ADDITIONS(it, evidence_additions, each_message) {
@@ -472,11 +537,18 @@ struct backlog_growth backlogs_find_growth(struct backlogs *backlogs, bool is_fu
             const struct gauge *gauge = &backlogs->gauges[kind][i];
             const double growth = growth_of(gauge, &calm, is_full);
             const bool grows = growth > 0 && (kind != GAUGE_CLIENTS || do_waits_grow(backlogs, &calm));
-            found.is_clear = grows && is_rise_clear(gauge, &calm, found.shed_share);
+            const bool is_of_messages = kind == GAUGE_TABLE || kind == GAUGE_MESSAGES;
+            const double shed_share = is_of_messages
+                                          ? (double)backlogs->dropped_messages / fmax((double)backlogs->messages, 1)
+                                          : found.shed_share;
+            const sim_time worked_off_at = grows ? find_worked_off(gauge, shed_share) : 0;
+            found.is_clear = grows && is_rise_clear(gauge, &calm, found.shed_share) &&
+                             is_long_enough(backlogs, (enum gauge_kind)kind, gauge, &calm);
             if (found.is_clear || (grows && found.per_second == 0)) {
                 found.per_second = whole_growth(backlogs->run, (enum gauge_kind)kind, i, growth);
                 found.kind = (enum gauge_kind)kind;
                 found.index = i;
+                found.worked_off_at = worked_off_at;
                 found.is_of_cores = kind == GAUGE_CORES;
             }
         }

@@ -27,9 +27,10 @@ enum gauge_kind { GAUGE_TABLE, GAUGE_MESSAGES, GAUGE_CORES, GAUGE_CLIENTS, GAUGE
 struct backlog_growth {
     double per_second; /* 0: none grows */
     enum gauge_kind kind;
-    uint32_t index;   /* of its system or table */
-    bool is_clear;    /* it rises by more than a busy queue wanders, and only shed work slows it down */
-    bool is_of_cores; /* its items wait for a core, so none of them is in progress */
+    uint32_t index;         /* of its system or table */
+    bool is_clear;          /* it rises by more than a busy queue wanders, and only shed work slows it down */
+    sim_time worked_off_at; /* after a load that lasts for at most half of the run; 0: it is not */
+    bool is_of_cores;       /* its items wait for a core, so none of them is in progress */
     /* The share of the requests that fail, or of the messages that are dropped, and how many there are in all. */
     double shed_share, shed_of;
 };

@@ -15,7 +15,7 @@ static bool sheds_more(const struct backlog_growth *before, const struct backlog
 
 enum backlog_trend backlog_trend_find(const struct run *run, bool is_of_control, const struct backlogs *backlogs,
                                       const struct backlog_growth *growth) {
-    if (growth->per_second == 0) {
+    if (growth->per_second == 0 || growth->worked_off_at > 0) {
         return BACKLOG_SETTLES;
     }
     if (growth->is_clear && growth->is_of_cores) {

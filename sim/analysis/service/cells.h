@@ -25,6 +25,7 @@ enum symptom { SYMPTOM_FAILS, SYMPTOM_SLOW, SYMPTOM_STALE, SYMPTOM_COUNT }; /* o
 /* The longest of some stops (stops.h). */
 struct outage {
     double length_s, from_s;
+    double served_s;  /* the time of the next success */
     bool is_open;     /* no request succeeds after it */
     bool is_unsure;   /* it may have been much longer, because there were too few requests around it */
     uint32_t regions; /* a bit for each region with an overdue request in the second half of a long, total stop */

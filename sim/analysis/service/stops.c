@@ -390,6 +390,7 @@ struct outage stops_longest(const struct stops *stops, struct interval time, sim
         if ((it->left_out & left_out) == 0 && length_s > longest.length_s) {
             longest = (struct outage){.length_s = length_s,
                                       .from_s = (double)from / 1e9,
+                                      .served_s = (double)(it->next_success < end ? it->next_success : end) / 1e9,
                                       .is_open = it->next_success == SIM_NEVER && !is_cut_off_later,
                                       .is_unsure = !is_cut_off_later && is_unsure(it, time, length_s),
                                       .regions = it->regions};

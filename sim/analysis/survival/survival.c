@@ -396,12 +396,26 @@ static bool can_lose_writes(const struct needs *needs, const struct survival_lim
 
 /* ---- A design ---- */
 
+static bool is_out_of_reach(struct needs *needs, const struct client_calls *calls, node_id lost) {
+    bool are_served = true;
+    needs_lose(needs, lost);
+    for (const struct planned_call *it = calls->items; it < calls->items + calls->count; it++) {
+        const struct planned_call patient = {.system = it->system, .request = it->request, .place = CONFIG_NO_REGION};
+        struct call_outcome outcome;
+        are_served = are_served && calls_are_served(needs, &patient, &outcome);
+    }
+    needs_restore(needs, 0);
+    return are_served;
+}
+
 static void judge_limit(struct needs *needs, const struct client_calls *calls, const struct places *zones,
                         const struct places *regions, struct survival_limit *limit) {
     limit->is_known = judge_nodes(needs, calls, limit);
     if (!limit->is_known) {
         return;
     }
+    limit->is_out_of_reach =
+        limit->nodes == 0 && !limit->has_more_nodes && is_out_of_reach(needs, calls, limit->fatal_nodes[0]);
     limit->regions = judge_places(needs, calls, regions, limit, &limit->fatal_regions, &limit->has_more_regions);
     if (zones != NULL) {
         limit->zones = judge_places(needs, calls, zones, limit, &limit->fatal_zones, &limit->has_more_zones);

@@ -19,6 +19,7 @@ struct survival_limit {
     /* The search for that number was cut short, so it is a lower bound. The first also says why nothing is known. */
     bool has_more_nodes, has_more_zones, has_more_regions;
     bool has_tight_deadline; /* after some of these losses, requests miss their deadline with bad luck (needs.h) */
+    bool is_out_of_reach;    /* without the fatal nodes, others could still serve, but some callers do not ask them */
     uint32_t fatal_zones, fatal_regions; /* their numbers */
     bool is_fatal[MOST_REGIONS];         /* by the network's regions and zones */
     node_id

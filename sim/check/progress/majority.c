@@ -329,15 +329,19 @@ static void doubt_clients(const struct judging *judging, bool may_wait, struct c
 
 static void accuse(const struct judging *judging, uint64_t quorum, sim_time from, sim_time until,
                    struct check_result *result) {
-    char names[256], began[VERDICT_TIME_BYTES], ended[VERDICT_TIME_BYTES], limit[VERDICT_TIME_BYTES];
+    [[gnu::cleanup(text_free)]] struct text names = {};
+    char began[VERDICT_TIME_BYTES], ended[VERDICT_TIME_BYTES], limit[VERDICT_TIME_BYTES];
     const node_id first = judging->system->first_node;
+    for (uint64_t left = quorum; left != 0; left &= left - 1) {
+        const char *before = left == quorum ? "" : (left & (left - 1)) != 0 ? ", " : " and ";
+        text_add(&names, "%s%s", before, cluster_name(judging->question->cluster, (node_id)__builtin_ctzll(left)));
+    }
     result->detail[0] = '\0'; /* an earlier doubt */
     verdict_violate(result, VIOLATION_STUCK, from + judging->limit);
     verdict_name_node(result, NODE_NONE, from);
     verdict_add(result, "no %s succeeded from %s to %s, although %s were up and reached each other; the limit is %s",
                 judging->has_writes ? "write" : "operation", verdict_time(began, from), verdict_time(ended, until),
-                cluster_print_members(judging->question->cluster, first, quorum >> first, names, sizeof names),
-                verdict_time(limit, judging->limit));
+                names.bytes, verdict_time(limit, judging->limit));
     const struct check_question *question = judging->question;
     if (until == world_now(cluster_world(question->cluster))) { /* otherwise the nodes have moved on */
         const uint32_t system = cluster_system_of(question->cluster, first);

@@ -7,7 +7,9 @@
 #include "sim/measure/metric.h"
 #include "sim/measure/metric_name.h"
 #include "sim/report/expectation.h"
+#include "sim/report/metric_words.h"
 #include "sim/report/reasons.h"
+#include "sim/report/run_report.h"
 #include "sim/report/summary/summary.h"
 #include "sim/run/words/names.h"
 
@@ -39,7 +41,11 @@ static void take_metrics(struct future *future, const struct run *run) {
         const char *name = measures_metric_name(run->measures, i);
         double value;
         if (measures_value(run->measures, name, &window, &value)) {
-            future->metrics[future->metric_count++] = (struct future_metric){memory_text(name), value};
+            struct future_metric *metric = &future->metrics[future->metric_count++];
+            *metric = (struct future_metric){.name = memory_text(name), .value = value};
+            if (is_shown(name)) {
+                metric_print_bounded(metric->shown, sizeof metric->shown, run, name, &window);
+            }
         }
     }
 }
@@ -64,12 +70,27 @@ static void take_expectations(struct future *future, const struct run *run) {
     }
 }
 
+/* What fails the run, or leaves it open, besides its checks and expectations. */
+static void take_findings(struct future *future, struct run *run) {
+    struct run_report *report = memory_new(1, sizeof *report);
+    run_report_take(run, nullptr, report);
+    for (const struct run_finding *it = report->findings.items; it < report->findings.items + report->findings.count;
+         it++) {
+        const bool is_row = it->fact.form == FOUND_CHECK || it->fact.form == FOUND_EXPECTATION;
+        if (!is_row && (it->fact.level == FINDING_FAILURE || it->fact.level == FINDING_DOUBT)) {
+            text_add(&future->broken, "%s%s", future->broken.length > 0 ? "\n" : "", finding_words(it).text);
+        }
+    }
+    free(report);
+}
+
 void future_take(struct future *future, struct run *run, const char *replay) {
     future->verdict = result_verdict(run->result);
     future->trace_hash = run->trace_hash;
     take_metrics(future, run);
     take_checks(future, run);
     take_expectations(future, run);
+    take_findings(future, run);
     future->story = memory_new(1, sizeof *future->story);
     story_tell(run, future->story);
     struct summary_host host = {.version = SPACELIKE_VERSION, .build = build_description(), .is_deterministic = -1};
@@ -165,8 +186,7 @@ static void add_metric_rows(struct table *table, const struct future *futures, u
             table_cell(table, "%s", name);
             for (uint32_t i = 0; i < count; i++) {
                 const struct future_metric *metric = metric_of(&futures[i], name);
-                char text[32];
-                table_cell(table, "%s", metric == NULL ? "-" : metric_print(text, sizeof text, name, metric->value));
+                table_cell(table, "%s", metric == NULL ? "-" : metric->shown);
             }
             table_end_row(table);
         }
@@ -182,7 +202,7 @@ static void show_table(const struct future *futures, uint32_t count, FILE *to) {
     table_end_row(&table);
     add_metric_rows(&table, futures, count);
     add_check_rows(&table, futures, count);
-    table_cell(&table, "all expectations");
+    table_cell(&table, "verdict");
     for (uint32_t i = 0; i < count; i++) {
         table_cell(&table, "%s", verdict_word(futures[i].verdict, false));
     }
@@ -243,7 +263,7 @@ static void show_broken(const struct future *futures, uint32_t count, const stru
         for (const char *line = futures[i].broken.bytes; line != NULL && *line != '\0';) {
             size_t length = strcspn(line, "\n");
             if (!is_any) {
-                report_heading(style, to, "Failed expectations");
+                report_heading(style, to, "What fails");
             }
             is_any = true;
             char sentence[SENTENCE];
@@ -258,7 +278,7 @@ static void show_broken(const struct future *futures, uint32_t count, const stru
                 struct text sentence = {0};
                 text_add(&sentence, "%s: %.*s", check->name, (int)strcspn(check->detail, "\n"), check->detail);
                 if (!is_any) {
-                    report_heading(style, to, "Failed expectations");
+                    report_heading(style, to, "What fails");
                 }
                 is_any = true;
                 fprintf(to, "  %c  ", letter(i));

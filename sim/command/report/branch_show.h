@@ -7,7 +7,8 @@
 
 struct future_metric {
     char *name;
-    double value; /* measured from the branching point to the end of the run */
+    double value;
+    char shown[48]; /* with both its ends */ /* measured from the branching point to the end of the run */
 };
 
 struct future_check {

@@ -94,7 +94,7 @@ void report_wrapped(FILE *to, const char *text, size_t column, size_t indent) {
 
 static const char *value_in(const struct run *run, const char *metric, const struct window *window, char *text,
                             size_t size) {
-    return window != NULL && metric_print_bounded(text, size, run->measures, metric, window) ? text : "-";
+    return window != NULL && metric_print_bounded(text, size, run, metric, window) ? text : "-";
 }
 
 /* ---- The story ---- */
@@ -357,7 +357,7 @@ static void report_by_workload(const struct run *run, const char *name, const st
     for (uint32_t i = 0; scenario->workload_count > 1 && i < scenario->workload_count; i++) {
         char own[256], text[NUMBER_BYTES];
         snprintf(own, sizeof own, "%s/%s", scenario->workloads[i].name, name);
-        if (metric_print_bounded(text, sizeof text, run->measures, own, all)) {
+        if (metric_print_bounded(text, sizeof text, run, own, all)) {
             fprintf(to, "%s%s %s", shown++ == 0 ? "   " : ", ", scenario->workloads[i].name, text);
         }
     }
@@ -370,7 +370,7 @@ static void report_metrics(const struct run *run, const struct report_style *sty
     bool is_first = true;
     for (; *names != NULL; names++) {
         char text[NUMBER_BYTES];
-        if (metric_print_bounded(text, sizeof text, run->measures, *names, all)) {
+        if (metric_print_bounded(text, sizeof text, run, *names, all)) {
             if (is_first) {
                 report_heading(style, to, heading);
             }
@@ -576,6 +576,16 @@ static void print_expectations(const struct run *run, const struct report_style 
     }
 }
 
+static void print_conditions(const struct run *run, FILE *to) {
+    for (const struct run_check *it = run->result->checks; it < run->result->checks + run->result->check_count; it++) {
+        const char *condition = check_scope_condition(run, it);
+        if (condition != nullptr) {
+            fprintf(to, "  condition     ");
+            report_wrapped(to, phrase_of("%s is guaranteed as long as %s", it->label, condition).text, 16, 18);
+        }
+    }
+}
+
 void report_checks(const struct run *run, const struct report_style *style, FILE *to) {
     const struct phrase advice = missing_evidence_advice(run);
     const char *lack = advice.text[0] != '\0' ? advice.text : NULL;
@@ -596,6 +606,7 @@ void report_checks(const struct run *run, const struct report_style *style, FILE
         print_expectations(run, style, to);
         print_held_checks(run, style, to);
     }
+    print_conditions(run, to);
     if (lack != NULL) {
         fprintf(to, "  %s  ", report_verdict(VERDICT_INCONCLUSIVE, style->colour));
         report_wrapped(to, lack, 16, 16);

@@ -86,12 +86,6 @@ static bool is_in_run(const struct branching *branching, const struct scenario *
 
 /* ---- Running ---- */
 
-struct telling {
-    const struct branching *branching;
-    struct future *futures;
-    uint32_t finished; /* branches, before an interruption */
-};
-
 static void replay_of(const struct branching *branching, const struct scenario *scenario, uint32_t branch,
                       struct text *out) {
     summary_replay(scenario, branching->reading.sets, branching->reading.set_count, &branching->options, out);
@@ -101,16 +95,35 @@ static void replay_of(const struct branching *branching, const struct scenario *
     }
 }
 
-static void collect_branch(void *context, struct run *run, uint32_t branch) {
-    struct telling *telling = context;
-    struct text replay = {0};
-    if (stop_signal() != 0) {
-        return;
+static bool changes_settings(const char *text) {
+    char *changes[MOST_CHANGES];
+    const uint32_t count = split(text, changes);
+    bool does = false;
+    for (uint32_t i = 0; i < count; i++) {
+        changes[i][strcspn(changes[i], "= ")] = '\0';
+        does |= !text_has_word("seed faults", changes[i]);
+        free(changes[i]);
     }
-    telling->finished = branch + 1;
-    replay_of(telling->branching, run->scenario, branch, &replay);
-    future_take(&telling->futures[branch], run, telling->branching->json ? replay.bytes : NULL);
-    text_free(&replay);
+    return does;
+}
+
+/* Returns how many have ended before an interruption, or before one that has an error. */
+static uint32_t take_futures(const struct branching *branching, const struct scenario *trunk,
+                             const struct scenario *const *scenarios, struct future *futures, struct text *error) {
+    for (uint32_t i = 0; i <= branching->branch_count; i++) {
+        const struct branch branch = {trunk, scenarios[i], futures[i].from,
+                                      i > 0 && changes_settings(futures[i].changes)};
+        struct run *run = stop_signal() == 0 ? branch_evaluate(branch, &branching->options, error) : nullptr;
+        if (run == nullptr || stop_signal() != 0) {
+            run_free(run);
+            return i;
+        }
+        [[gnu::cleanup(text_free)]] struct text replay = {};
+        replay_of(branching, run->scenario, i, &replay);
+        future_take(&futures[i], run, branching->json ? replay.bytes : nullptr);
+        run_free(run);
+    }
+    return branching->branch_count + 1;
 }
 
 static enum exit_status run_branches(const struct branching *branching, struct run *run,
@@ -118,7 +131,6 @@ static enum exit_status run_branches(const struct branching *branching, struct r
     uint32_t count = branching->branch_count + 1;
     struct text error = {0}, state = {0};
     struct future *futures = memory_new(count, sizeof *futures);
-    struct telling telling = {branching, futures, 0};
     enum exit_status status = EXIT_INPUT;
     sim_time at = world_now(run->world);
     for (uint32_t i = 0; i < count; i++) {
@@ -127,20 +139,21 @@ static enum exit_status run_branches(const struct branching *branching, struct r
     }
     state_json(run, &(struct json_writer){.out = &state, .is_part = true});
     stop_watch();
-    if (branches_run(run, scenarios, count, collect_branch, &telling, &error)) {
+    const uint32_t finished = take_futures(branching, run->scenario, scenarios, futures, &error);
+    if (error.length == 0) {
         progress_clear();
         status = EXIT_HELD;
-        for (uint32_t i = 0; i < telling.finished; i++) {
+        for (uint32_t i = 0; i < finished; i++) {
             status = exit_worse(status, exit_of_verdict(futures[i].verdict));
         }
-        if (telling.finished > 0 && branching->json) {
-            futures_json(futures, telling.finished, state.bytes, stdout);
-        } else if (telling.finished > 0) {
+        if (finished > 0 && branching->json) {
+            futures_json(futures, finished, state.bytes, stdout);
+        } else if (finished > 0) {
             struct report_style style = {.colour = wants_colour(stdout)};
-            futures_show(run->scenario, futures, telling.finished, &style, stdout);
+            futures_show(run->scenario, futures, finished, &style, stdout);
         }
-        if (telling.finished < count) {
-            stopped_tell("stopped after %u of %u branches, including the unchanged one", telling.finished, count);
+        if (finished < count) {
+            stopped_tell("stopped after %u of %u branches, including the unchanged one", finished, count);
         }
     } else {
         progress_clear();
@@ -175,8 +188,7 @@ static enum exit_status run_at(const struct branching *branching, const struct s
     replay_of(branching, base, 0, &replay);
     crash_replay(replay.bytes);
     text_free(&replay);
-    struct run *run = evaluation_begin(base, &branching->options,
-                                       &(struct evaluation_plan){.skips_findings = true, .confirms_effects = true});
+    struct run *run = evaluation_begin(base, &branching->options, &evaluation_of_rows);
     run_until(run, at);
     enum exit_status status = EXIT_HELD;
     if (branching->branch_count > 0) {

@@ -17,12 +17,17 @@ enum finding_form {
     FOUND_BACKLOG_MAY_SETTLE,
     FOUND_OUTAGE_UNTRIED, /* the period, in which the `regions` hardly ask */
     FOUND_NO_NORMAL_TIME,
+    FOUND_SETTING_DROPPED,
+    FOUND_LOSS_NOT_REPEATED,
     FOUND_NO_CELEBRITY, /* that is a matter of the seed, and not of the design */
     /* FINDING_WRITES_LOST */
     FOUND_HIDDEN_BY_WRITES, /* unless the clients stop at `time` */
     /* FINDING_WRITES_AT_RISK */
     FOUND_QUORUM_LOSES_DATA,
-    FOUND_SINGLE_COPY, /* the system */
+    FOUND_SINGLE_COPY,  /* the system */
+    FOUND_RIVAL_LEADER, /* the node */
+    /* FINDING_BACKLOG_GROWS */
+    FOUND_WORKED_OFF, /* after a burst, so it is a note */
     /* FINDING_WORK_LOST, FINDING_WORK_DOUBLED and FINDING_WORK_STUCK */
     FOUND_MESSAGES,
     FOUND_ORDERS,

@@ -2,6 +2,7 @@
 
 #include "sim/analysis/service/cells.h"
 #include "sim/check/progress/progress.h"
+#include "sim/judge/evidence.h"
 #include "sim/measure/metric_name.h"
 #include "sim/scenario/model_traits.h"
 
@@ -55,7 +56,7 @@ static bool is_serious(const struct run *run, const struct finding *finding) {
 
 static bool fails_unexpected(const struct run *run, const struct finding *finding) {
     const char *expected_by = finding_kinds[finding->kind].expected_by;
-    return expected_by != NULL && !run->was_stopped && is_serious(run, finding) &&
+    return expected_by != NULL && !run->was_stopped && !evidence_has_dropped_setting(run) && is_serious(run, finding) &&
            !is_expected(run->scenario, finding->kind);
 }
 
@@ -130,7 +131,7 @@ static bool is_denied(const struct scenario *scenario, const struct finding *fin
 static enum finding_level level_in_run(const struct finding *finding, const struct run *run) {
     const struct scenario *scenario = run->scenario;
     if (finding->is_only_in_control || is_allowed(scenario, finding->kind) ||
-        (finding->is_avoided && !is_denied(scenario, finding))) {
+        ((finding->is_avoided || finding->form == FOUND_WORKED_OFF) && !is_denied(scenario, finding))) {
         return FINDING_NOTE;
     }
     if (is_denied(scenario, finding) || (fails_unexpected(run, finding) && !run_is_compared(run))) {

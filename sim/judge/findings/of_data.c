@@ -3,7 +3,7 @@
 
 #include "sim/analysis/requests.h"
 #include "sim/judge/findings/levels.h"
-#include "sim/judge/rules/rules.h"
+#include "sim/judge/hidden_loss.h"
 #include "sim/machine/disk/copy.h"
 #include "sim/measure/metric_name.h"
 #include "sim/run/additions.h"
@@ -37,13 +37,15 @@ static bool add_lost_writes(const struct run *run) {
         return false;
     }
     struct finding finding = {.kind = FINDING_WRITES_LOST, .value = value_of(run, "write.lost")};
-    struct hidden_loss hidden;
+    struct hidden_loss hidden = {};
     if (finding.value == 0 && !passes_as_durable(run) && hidden_loss_count(run, &hidden)) {
         finding =
             (struct finding){FINDING_WRITES_LOST, FOUND_HIDDEN_BY_WRITES, .value = hidden.writes, .time = hidden.stop};
     }
     if (finding.value > 0) {
         finding_add(run, finding);
+    } else if (hidden.is_refused && !levels_tolerate(run->scenario, FINDING_WRITES_LOST)) {
+        finding_add(run, (struct finding){.kind = FINDING_UNDECIDED, .form = FOUND_LOSS_NOT_REPEATED});
     }
     return finding.value > 0;
 }
@@ -64,6 +66,25 @@ static bool has_final_crash(const struct run *run) {
     return false;
 }
 
+/* A node that is cut off has made itself leader. When the cut heals, its term wins, and so does its data. */
+static bool add_rival_leader(const struct run *run, uint32_t system) {
+    const node_id serving = cluster_serving_leader(run->cluster, system);
+    uint64_t term;
+    if (serving == NODE_NONE || claimed_by(run->scenario, system, "no-lost-writes")) {
+        return false;
+    }
+    cluster_role(run->cluster, serving, &term);
+    for (uint32_t i = 0; i < measures_leadership_count(run->measures); i++) {
+        const struct leadership *it = measures_leadership(run->measures, i);
+        if (cluster_system_of(run->cluster, it->leader) == system && it->term > term &&
+            cluster_is_up(run->cluster, it->leader) && !cluster_can_talk(run->cluster, it->leader, serving)) {
+            finding_add(run, (struct finding){FINDING_WRITES_AT_RISK, FOUND_RIVAL_LEADER, .index = it->leader});
+            return true;
+        }
+    }
+    return false;
+}
+
 /* What a node sent before its crash still arrives, so a run seldom shows the loss of a write without a second copy. */
 static void add_risk(const struct run *run) {
     const struct scenario *scenario = run->scenario;
@@ -78,8 +99,11 @@ static void add_risk(const struct run *run) {
     }
     for (uint32_t w = 0; w < scenario->workload_count && is_touched; w++) {
         const uint32_t target = scenario->workloads[w].target;
-        if (access_share(&scenario->workloads[w], ACCESS_WRITE) > 0 &&
-            claimed_risks_last_writes(scenario, &scenario->systems[target]) &&
+        const bool writes = access_share(&scenario->workloads[w], ACCESS_WRITE) > 0;
+        if (writes && add_rival_leader(run, target)) {
+            return;
+        }
+        if (writes && claimed_risks_last_writes(scenario, &scenario->systems[target]) &&
             (!claimed_by(scenario, target, "no-lost-writes") || has_final_crash(run))) {
             finding_add(run,
                         (struct finding){.kind = FINDING_WRITES_AT_RISK, .form = FOUND_SINGLE_COPY, .index = target});

@@ -96,8 +96,10 @@ static void add_far_workers(const struct run *run, const struct system_config *f
     if (store == UINT32_MAX || feed->regions == NULL) {
         return;
     }
-    const node_id leader = cluster_leader(run->cluster, store);
-    const node_id writer = leader != NODE_NONE ? leader : run->scenario->systems[store].first_node;
+    const node_id writer = cluster_leader(run->cluster, store);
+    if (writer == NODE_NONE) { /* each worker then writes to the nodes that are nearest to it */
+        return;
+    }
     double nearest_s = INFINITY, farthest_s = 0;
     for (node_id node = feed->first_node; node < feed->first_node + feed->nodes; node++) {
         const double trip_s = 2 * cluster_mean_latency(run->cluster, node, writer) / SIM_SECOND;

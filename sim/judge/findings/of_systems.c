@@ -199,6 +199,8 @@ static void add_backlog(const struct run *run) {
         finding_add(run, (struct finding){.kind = FINDING_UNDECIDED, .form = FOUND_BACKLOG_MAY_SETTLE});
     } else if (backlog->is_in_run || backlog->is_in_control) {
         finding_add(run, (struct finding){.kind = FINDING_BACKLOG_GROWS, .is_only_in_control = is_removed});
+    } else if (backlog->growth.worked_off_at > 0) {
+        finding_add(run, (struct finding){.kind = FINDING_BACKLOG_GROWS, .form = FOUND_WORKED_OFF});
     }
 }
 

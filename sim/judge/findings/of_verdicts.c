@@ -2,6 +2,7 @@
 #include "sim/judge/findings/detectors.h"
 
 #include "sim/check/checks.h"
+#include "sim/judge/evidence.h"
 #include "sim/run/checks/claimed.h"
 #include "sim/scenario/results.h"
 
@@ -65,7 +66,7 @@ bool expectation_holds_unclaimed(const struct run *run, const struct run_expecta
     const struct expectation *it = row->expectation;
     return it->kind == EXPECT_CHECK && !it->is_violated && row->verdict == VERDICT_HOLDS &&
            scenario->design == nullptr && !claimed_is_unknown(scenario) && claimed_is_to_clients(it->subject) &&
-           !claimed_holds(scenario, it->subject);
+           !claimed_or_implied(scenario, it->subject);
 }
 
 /* A pass says much less about a check that nothing in the design enforces. */
@@ -111,6 +112,9 @@ void detect_verdicts(const struct run *run) {
     add_expectations(run);
     if (run->result->evidence.reason.code != REASON_NONE && !run_skips_claims(run)) {
         finding_add(run, (struct finding){.kind = FINDING_UNDECIDED, .form = FOUND_NO_EVIDENCE});
+    }
+    if (evidence_has_dropped_setting(run)) {
+        finding_add(run, (struct finding){.kind = FINDING_UNDECIDED, .form = FOUND_SETTING_DROPPED});
     }
     add_unjudged_claims(run);
     add_unclaimed_passes(run);

@@ -224,7 +224,9 @@ sim_time disk_begin_sync(struct node *node) {
     }
     const sim_time log_left = node->cores != NULL ? node->cores->log_until - world_now(node->cluster->world) : 0;
     sync = time_add(disk_reads_left(node), sync);
-    return sync > log_left ? sync : log_left;
+    sync = sync > log_left ? sync : log_left;
+    cluster_tell_work(node, true, sync);
+    return sync;
 }
 
 void disk_kick_used(struct node *node) {

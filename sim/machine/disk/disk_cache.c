@@ -50,7 +50,9 @@ void disk_cache_kick(struct node *node) {
         timer_arm(world, &disk->sync, time_add(world_now(world), wait_for_room(node)));
     }
     if (disk->durable != disk->last && !timer_is_armed(&disk->flush) && !disk->is_stalled_sync) {
-        timer_arm(world, &disk->flush, time_add(world_now(world), node->system->disk_delay));
+        const sim_time delay = node->system->disk_delay;
+        timer_arm(world, &disk->flush,
+                  time_add(world_now(world), disk->durable == 0 ? node_own_phase(node, delay) : delay));
     }
 }
 

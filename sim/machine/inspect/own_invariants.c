@@ -40,6 +40,7 @@ struct observer {
     bool has_key;
     uint64_t key;
     const bool *is_harmed; /* by node, at the end of a run; else NULL */
+    bool *has_looked;      /* the check has got the state of a node; nullptr for node_violate */
 };
 
 static uint32_t count_invariants(const struct model *model) {
@@ -154,16 +155,20 @@ static void judge_invariants(struct node *node, enum own_moment moment, const bo
             continue;
         }
         struct own_verdict *verdict = &system->verdicts[i];
-        struct observer observer = {
-            .node = node, .invariant = i, .has_key = !invariants[i].ignores_key, .is_harmed = is_harmed};
+        bool has_looked = false;
+        struct observer observer = {.node = node,
+                                    .invariant = i,
+                                    .has_key = !invariants[i].ignores_key,
+                                    .is_harmed = is_harmed,
+                                    .has_looked = &has_looked};
         const uint32_t count = observer.has_key ? key_count : 1;
-        verdict->steps += count > 0 || invariants[i].check == NULL;
         node_enter(node, "invariants", invariants[i].name);
         for (uint32_t k = 0; k < count && invariants[i].check != NULL && verdict->problem == NULL; k++) {
             observer.key = observer.has_key ? keys[k] : 0;
             invariants[i].check(&observer, observer.key);
         }
         node_leave(node);
+        verdict->steps += has_looked || invariants[i].check == NULL;
     }
     all->step_key_count = 0;
 }
@@ -245,6 +250,7 @@ static const struct node *node_seen_by(const struct observer *all, const char *c
 const void *observer_state(const struct observer *all, size_t index) {
     const struct node *node = node_seen_by(all, "observer_state", index);
     const bool is_harmed = all->is_harmed != NULL && all->is_harmed[node->id];
+    *all->has_looked |= node->is_up && !is_harmed;
     return node->is_up && !is_harmed ? node->state : NULL;
 }
 

@@ -26,7 +26,7 @@ static node_id furthest_of(const struct measures *measures, uint32_t system, nod
  * writes that its predecessor acknowledged. In systems that publish no commits, every leader counts. */
 static node_id authority_of(const struct measures *measures, uint32_t system) {
     const struct recorder *recorder = measures->recorder;
-    node_id leader = cluster_leader(measures->cluster, system);
+    node_id leader = cluster_serving_leader(measures->cluster, system);
     if (leader == NODE_NONE || recorder->open[leader] == 0) {
         return leader;
     }
@@ -206,6 +206,13 @@ bool measures_are_settled(const struct measures *measures) {
     return are_settled;
 }
 
+bool measures_shortest_latency(const struct measures *measures, double *seconds) {
+    const bool has_any = tally_statistic(
+        &(struct tally_choice){.tally = lazy_tally(measures, nullptr), .source = TALLY_CLIENTS}, 1, seconds);
+    *seconds /= 1e9;
+    return has_any;
+}
+
 sim_time measures_worked_at(const struct measures *measures, uint32_t system) {
     const struct recorder *recorder = measures->recorder;
     return recorder->publishes[system] ? recorder->reached_at[system] : recorder->decided_at[system];
@@ -225,10 +232,21 @@ bool measures_outlived(const struct measures *measures, sim_time since, sim_time
                               patience, remains);
 }
 
+int64_t *measures_final_values(const struct measures *measures, uint32_t system, uint64_t key, uint32_t *count) {
+    int64_t *values = memory_new(final_values(measures).most, sizeof *values);
+    *count = values_of(measures, system, key, true, values);
+    return values;
+}
+
+bool measures_lacks_message(const struct measures *measures, uint32_t system, uint64_t topic, uint64_t group,
+                            int64_t message) {
+    bool is_known;
+    return !lazy_is_held(measures->cluster, system, topic, group, message, &is_known) && is_known;
+}
+
 bool measures_counter(const struct measures *measures, uint32_t system, uint64_t key, int64_t *value) {
-    struct finals finals = final_values(measures);
-    int64_t *values = memory_new(finals.most, sizeof *values);
-    uint32_t count = values_of(measures, system, key, true, values);
+    uint32_t count;
+    int64_t *values = measures_final_values(measures, system, key, &count);
     for (uint32_t i = 0; i < count; i++) {
         *value = i == 0 || values[i] > *value ? values[i] : *value;
     }

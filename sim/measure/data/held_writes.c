@@ -22,7 +22,7 @@ static void tell(void *context, uint64_t session, uint64_t sequence) {
 
 void held_writes_collect(struct held_writes *held, const struct cluster *cluster, uint32_t system) {
     const struct system_config *config = cluster_system(cluster, system);
-    const node_id leader = cluster_leader(cluster, system);
+    const node_id leader = cluster_serving_leader(cluster, system);
     for (node_id node = config->first_node; node < config->first_node + config->nodes; node++) {
         /* What only a deposed leader has is never served again, even if it never learns of its successor. */
         if (leader == NODE_NONE || node == leader) {

@@ -22,6 +22,12 @@ void tell_lost_writes(const struct run *, struct run_finding *finding) {
 }
 
 void tell_risk(const struct run *run, struct run_finding *finding) {
+    if (finding->fact.form == FOUND_RIVAL_LEADER) {
+        finding->detail = phrase_of(
+            "%s has made itself leader while it is cut off, so the writes that it lacks can be lost when the cut heals",
+            names_node(run->scenario, finding->fact.index).text);
+        return;
+    }
     finding->detail =
         finding->fact.form == FOUND_SINGLE_COPY
             ? phrase_of("%s acknowledges writes before they have a second copy, so a crash can lose them",
@@ -142,6 +148,12 @@ void tell_backlog(const struct run *run, struct run_finding *finding) {
     }
     const sim_time end = backlogs_time(run->scenario).until;
     const struct phrase until = phrase_of("until its load ends at %s", phrase_clock(end).text);
+    if (finding->fact.form == FOUND_WORKED_OFF) {
+        const sim_time took = backlog->growth.worked_off_at - end;
+        finding->detail = phrase_of("%s %s, and is worked off %s later", growth.text, until.text,
+                                    phrase_seconds((double)took / 1e9).text);
+        return;
+    }
     const char *endless = backlog->is_unsure ? "so far" : "without end";
     finding->detail =
         phrase_of("%s %s%s", growth.text, end < run->scenario->duration ? until.text : endless, cause.text);

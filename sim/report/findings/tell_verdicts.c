@@ -49,6 +49,13 @@ void tell_row(const struct run *run, struct run_finding *finding) {
     case FOUND_NO_NORMAL_TIME:
         tell_missing_normal(run, finding);
         break;
+    case FOUND_LOSS_NOT_REPEATED:
+        finding->subject = phrase_of("whether writes are lost");
+        finding->detail = reason_words(&(struct reason){.code = REASON_LOSS_NOT_REPEATED});
+        break;
+    case FOUND_SETTING_DROPPED:
+        finding->subject = reason_words(&(struct reason){REASON_SETTING_DROPPED, .names = {run->scenario->dropped}});
+        break;
     case FOUND_NO_CELEBRITY:
         finding->subject = phrase_of("the largest fan-out");
         finding->detail = phrase_of("no celebrity has posted. Run for longer, or let popular users post more, with "

@@ -78,6 +78,7 @@ static void add_recovery(const struct choice_setting *setting, const struct peri
         return;
     }
     const double end_s = stop->from_s + stop->length_s;
+    double served_s = stop->served_s; /* the first reply of any kind */
     uint32_t regions = 0;
     for (uint32_t region = 0; region < setting->region_count; region++) {
         for (int access = 0; access < ACCESS_COUNT; access++) {
@@ -85,9 +86,10 @@ static void add_recovery(const struct choice_setting *setting, const struct peri
             const bool ends_then =
                 !own->is_open && own->from_s + own->length_s <= end_s && own->from_s + own->length_s >= end_s - PAUSE_S;
             regions |= (uint32_t)(own->length_s >= PAUSE_S && ends_then) << region;
+            served_s = own->length_s >= PAUSE_S && own->served_s >= end_s ? fmin(served_s, own->served_s) : served_s;
         }
     }
-    add_line(lines, time_of(end_s),
+    add_line(lines, time_of(fmax(end_s, served_s)),
              phrase_of("users%s are served again, after a stop of %s",
                        regions != 0 ? choice_in_places(setting, regions).text : "",
                        phrase_seconds(stop->length_s).text));

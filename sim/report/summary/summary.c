@@ -12,6 +12,7 @@
 #include "sim/machine/outside.h"
 #include "sim/report/additions.h"
 #include "sim/report/answer.h"
+#include "sim/report/check_scope.h"
 #include "sim/report/reasons.h"
 #include "sim/report/summary/pacelc_json.h"
 #include "sim/report/summary/summary_budget.h"
@@ -170,6 +171,9 @@ static void add_checks(const struct run *run, struct json_writer *json) {
         if (check->is_claim) {
             json_put_bool(json, "claim", true);
         }
+        if (check_scope_condition(run, check) != nullptr) {
+            json_put_string(json, "condition", check_scope_condition(run, check));
+        }
         json_put_string(json, "detail", check_detail(run, check).text);
         json_put_number(json, "at_s", check->result.at < 0 ? NAN : seconds(check->result.at));
         if (check->result.verdict == VERDICT_VIOLATED) {
@@ -189,7 +193,7 @@ static void add_unchecked(const struct run *run, struct json_writer *json) {
         json_begin_object(json, NULL);
         json_put_string(json, "name", run->result->unchecked[i].name);
         json_put_string(json, "system", run->scenario->systems[run->result->unchecked[i].system].name);
-        json_put_string(json, "detail", reason_words(&run->result->unchecked[i].reason).text);
+        json_put_string(json, "detail", unchecked_claim_words(&run->result->unchecked[i]).text);
         json_end(json);
     }
     json_end(json);
@@ -236,6 +240,10 @@ static void add_expectations(const struct run *run, struct json_writer *json) {
         add_bounds(expectation, json);
         if (expectation->kind == EXPECT_METRIC || expectation->kind == EXPECT_FAULT) {
             json_put_number(json, "value", judged->has_value ? judged->value : NAN);
+        }
+        if (judged->bounds.low.value < judged->bounds.high.value) {
+            json_put_number(json, "low", judged->bounds.low.value);
+            json_put_number(json, "high", isinf(judged->bounds.high.value) ? (double)NAN : judged->bounds.high.value);
         }
         json_put_string(json, "verdict", verdict_name(judged->verdict));
         if (judged->is_gone) {

@@ -74,11 +74,27 @@ static bool forgoes_leases(const struct system_config *config) {
            !traits_have(&(struct traits){.model = config->model, .params = config->params}, TRAIT_READS_BY_LEASE);
 }
 
+static bool has_lifetimes(const struct scenario *scenario) {
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        if (scenario->workloads[i].lifetime > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool assumption_needs_clocks(const struct scenario *scenario, const struct check *check, uint32_t system) {
+    const bool is_about_time = check->is_timely || check->has_time_limit || text_is_same(check->name, "lease-reads");
+    if (is_about_time || (check->evidence == CHECK_END && has_lifetimes(scenario))) {
+        return true;
+    }
+    const bool is_about_steps = check->evidence == CHECK_PROBES && (check->is_quiet || check->is_supporting);
+    return !is_about_steps && !check_is_of_steps(check) && !forgoes_leases(&scenario->systems[system]);
+}
+
 enum assumption assumption_broken_by(const struct scenario *scenario, const struct check *check, uint32_t system) {
     const struct system_config *config = &scenario->systems[system];
-    const bool needs_no_clock = text_has_word("raft-steps paxos-steps", check->name) ||
-                                (text_is_same(check->name, "linearizable") && forgoes_leases(config));
-    if (!needs_no_clock && drifts_too_far(scenario, config)) {
+    if (assumption_needs_clocks(scenario, check, system) && drifts_too_far(scenario, config)) {
         return ASSUMES_CLOCKS;
     }
     if (claimed_loses_power(scenario, config)) {
@@ -112,7 +128,7 @@ bool assumption_of_replies_is_broken(const struct scenario *scenario, const char
     return text_is_same(check, "convergence") && times_out_before_reply(scenario, &scenario->systems[system]);
 }
 
-bool run_has_lost_log(const struct run *run, uint32_t system, sim_time until) {
+const struct fault_occurrence *run_find_lost_log(const struct run *run, uint32_t system, sim_time until) {
     assert(system < run->scenario->system_count);
     const struct system_config *config = &run->scenario->systems[system];
     for (uint32_t i = 0; config->disk_delay > 0 && i < cluster_occurrence_count(run->cluster); i++) {
@@ -121,11 +137,11 @@ bool run_has_lost_log(const struct run *run, uint32_t system, sim_time until) {
         const bool loses_writes = (kind == FAULT_CRASH || kind == FAULT_TORN_WRITE) && it->disk_writes > 0;
         for (uint32_t k = 0; loses_writes && it->start <= until && k < it->target_count; k++) {
             if (cluster_system_of(run->cluster, it->targets[k]) == system) {
-                return true;
+                return it;
             }
         }
     }
-    return false;
+    return nullptr;
 }
 
 /* ---- Skew ---- */

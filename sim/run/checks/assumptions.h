@@ -13,8 +13,9 @@ enum assumption {
     ASSUMES_CLIENTS       /* their way to acknowledge or retry cannot break the check */
 };
 
-/* The first one that the scenario breaks; ASSUMES_NOTHING: none. */
+/* The first one that a run of the scenario could break; ASSUMES_NOTHING: none. */
 enum assumption assumption_broken_by(const struct scenario *scenario, const struct check *check, uint32_t system);
+bool assumption_needs_clocks(const struct scenario *scenario, const struct check *check, uint32_t system);
 bool assumption_of_dependencies_is_broken(const struct scenario *scenario, uint32_t system);
 bool assumption_of_clients_is_broken(const struct scenario *scenario, const struct check *check);
 
@@ -30,8 +31,8 @@ struct broken_skew {
 struct broken_skew assumption_find_skew(const struct run *run, uint32_t system, const struct check *check,
                                         sim_time until);
 
-/* Whether, by that time, a loss of power has taken writes that the system's disks had acknowledged. No invariant of a
- * log survives that. */
-bool run_has_lost_log(const struct run *run, uint32_t system, sim_time until);
+/* The first loss of power, by that time, that has taken writes which the system's disks had acknowledged; nullptr:
+ * none. No invariant of a log survives that. */
+const struct fault_occurrence *run_find_lost_log(const struct run *run, uint32_t system, sim_time until);
 
 #endif

@@ -104,7 +104,7 @@ bool run_judges_check(const struct run *run, const char *name) {
 }
 
 bool run_fails_by_invariants(const struct run *run, uint32_t system, uint32_t broken) {
-    if (!run_has_lost_log(run, system, world_now(run->world))) {
+    if (run_find_lost_log(run, system, world_now(run->world)) == nullptr) {
         return (broken & run_judged_invariants(run)) != 0;
     }
     for (const struct check *check = checks; check->name != NULL; check++) {

@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "sim/caller/route.h"
 #include "sim/check/checks.h"
 #include "sim/machine/cluster.h"
 #include "sim/machine/family.h"
@@ -87,12 +88,40 @@ uint32_t claimed_maker(const struct scenario *scenario, uint32_t system, const c
     return maker;
 }
 
+static bool spans_regions(const struct scenario *scenario, const struct system_config *system) {
+    for (uint32_t i = 1; system->regions != nullptr && i < system->nodes; i++) {
+        if (network_region_of(&scenario->network, system->regions[i]) !=
+            network_region_of(&scenario->network, system->regions[0])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Its claim of this check holds only for a client that stays in one region. */
+static bool is_regional(const struct scenario *scenario, const struct system_config *config, const char *check) {
+    return text_has_word("read-your-writes monotonic-reads", check) && spans_regions(scenario, config) &&
+           traits_have(&(struct traits){.model = config->model, .params = config->params}, TRAIT_LOCAL_SESSIONS);
+}
+
+static bool do_clients_stay(const struct scenario *scenario, uint32_t system) {
+    for (const struct workload_config *it = scenario->workloads; it < scenario->workloads + scenario->workload_count;
+         it++) {
+        if (it->target != system || !it->policy.local_only || route_learns(it->policy.route) ||
+            it->client_regions == nullptr) {
+            return false;
+        }
+    }
+    return true;
+}
+
 bool claimed_by(const struct scenario *scenario, uint32_t system, const char *check) {
     const struct system_config *config = &scenario->systems[claimed_maker(scenario, system, check)];
     if (strcmp(check, "promises-kept") == 0 && claimed_loses_power(scenario, config)) {
         return false;
     }
-    if (relies_on_skewed_clients(scenario, config, check)) {
+    if (relies_on_skewed_clients(scenario, config, check) ||
+        (is_regional(scenario, config, check) && !do_clients_stay(scenario, system))) {
         return false;
     }
     for (const struct claim *claim = config->model->claims; claim != NULL && claim->check != NULL; claim++) {
@@ -158,6 +187,35 @@ bool claimed_holds(const struct scenario *scenario, const char *check) {
         is_claimed = is_claimed || claimed_by(scenario, i, check);
     }
     return is_claimed;
+}
+
+const char *claimed_source(const struct scenario *scenario, uint32_t system, const char *check) {
+    if (claimed_by(scenario, system, check)) {
+        return check;
+    }
+    for (const struct check *it = checks; it->name != nullptr; it++) {
+        if (it->implies != nullptr && check_implies(it, check) && claimed_by(scenario, system, it->name)) {
+            return it->name;
+        }
+    }
+    return nullptr;
+}
+
+bool claimed_or_implied(const struct scenario *scenario, const char *check) {
+    if (!claimed_is_to_clients(check)) {
+        return claimed_holds(scenario, check);
+    }
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        const char *source = claimed_source(scenario, scenario->workloads[i].target, check);
+        if (source == nullptr || claimed_is_bypassed(scenario, source)) {
+            return false;
+        }
+    }
+    return scenario->workload_count > 0;
+}
+
+bool claimed_only_within_region(const struct scenario *scenario, uint32_t system, const char *check) {
+    return is_regional(scenario, &scenario->systems[system], check) && claimed_by(scenario, system, check);
 }
 
 bool claimed_by_author(const struct scenario *scenario, uint32_t system) {

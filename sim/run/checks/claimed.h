@@ -21,6 +21,14 @@ bool claimed_holds(const struct scenario *scenario, const char *check);
 bool claimed_by(const struct scenario *scenario, uint32_t system, const char *check); /* the same for one system */
 bool claimed_in_partition(const struct scenario *scenario, const char *check);        /* if that were its only fault */
 
+/* Runs and hunts judge only the claims that a model states. What a design guarantees also has those that they imply
+ * (struct check). An implied claim has the faults, the conditions and the maker of its source. */
+bool claimed_or_implied(const struct scenario *scenario, const char *check);
+const char *claimed_source(const struct scenario *scenario, uint32_t system,
+                           const char *check); /* nullptr: none gives it */
+/* The system claims it for clients that stay in their region, as those of the scenario do. */
+bool claimed_only_within_region(const struct scenario *scenario, uint32_t system, const char *check);
+
 /* The system whose claim counts. A router is only as fresh as a shard that is set to serve stale reads. */
 uint32_t claimed_maker(const struct scenario *scenario, uint32_t system, const char *check);
 

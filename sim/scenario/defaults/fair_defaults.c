@@ -176,6 +176,9 @@ struct fair_filling fair_defaults_fill(struct reader *reader) {
             }
         }
         write_warmup(reader);
+        if (!reader->is_untimed) { /* nodes may have got their places only now */
+            fair_spread_clients(reader);
+        }
     }
     return filling;
 }

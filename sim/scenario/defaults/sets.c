@@ -11,6 +11,7 @@ const struct default_set usual_defaults = {
     .places_by_latency = true,
     .starts_clients = true,
     .has_nearest_roles = true,
+    .draws_phases = true,
     .settle_limit = 60 * SIM_SECOND,
     .feeds_read_locally = true,
     .feeds_extend_jobs = true,

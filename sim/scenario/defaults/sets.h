@@ -20,6 +20,7 @@ struct default_set {
     bool places_by_latency; /* too few nodes for all regions with clients go where latency is lowest (fair_places.h) */
     bool starts_clients;    /* they know the leader, and share equal nodes evenly (first_nodes.c) */
     bool has_nearest_roles; /* "leader" and the like mean the system nearest to the users (roles.h) */
+    bool draws_phases;      /* periodic timers get their phases from the seed */
     sim_time settle_limit;  /* how long a run may go on after its duration (sim/run/settle.h) */
     bool feeds_read_locally; /* a feed in several regions gets a replica of its store in each (usual_feed.h) */
     bool feeds_extend_jobs;  /* with the queue that it gets, a feed keeps a post for as long as its push takes */

@@ -141,7 +141,7 @@ static void doubt_uses(const struct reader *reader, uint32_t system, struct text
 
 /* Settings of a file that this one extends, or of the product that the system is "like", are for that design, so they
  * get no warning. */
-static bool is_inherited(const struct reader *reader, const cJSON *system, const cJSON *item) {
+bool warn_is_inherited(const struct reader *reader, const cJSON *system, const cJSON *item) {
     const cJSON *like = json_get(system, "like");
     struct json_place place = json_place_of(&reader->source->places, item);
     struct json_place of_like = json_place_of(&reader->source->places, like);
@@ -165,7 +165,7 @@ static void doubt_parameters(const struct reader *reader, const struct system_co
     for (const struct parameter *it = system->model->parameters; it != NULL && it->name != NULL; it++) {
         const cJSON *given = common_name_given(json_get(item, "params"), system->model->name, it->name);
         int length = 0;
-        const char *condition = given != NULL && !is_inherited(reader, item, given) && !is_drawn(reader, given)
+        const char *condition = given != NULL && !warn_is_inherited(reader, item, given) && !is_drawn(reader, given)
                                     ? unused_parameter_condition(system, it, given, &length)
                                     : NULL;
         if (condition != NULL) {
@@ -180,7 +180,8 @@ static void doubt_placement(const struct reader *reader, const struct system_con
     const cJSON *item = json_get(json_get(reader->source->tree, "systems"), system->name);
     const cJSON *placement = json_get(item, "placement");
     const uint32_t nodes = system->nodes - system->client_nodes;
-    if (!cJSON_IsArray(placement) || is_inherited(reader, item, placement) || reader->scenario->challenge != NULL) {
+    if (!cJSON_IsArray(placement) || warn_is_inherited(reader, item, placement) ||
+        reader->scenario->challenge != NULL) {
         return;
     }
     for (const cJSON *extra = cJSON_GetArrayItem(placement, (int)nodes); extra != NULL; extra = extra->next) {

@@ -13,6 +13,9 @@ void warn_of_no_effect(const struct reader *reader, const cJSON *item, const cha
 void note_reading(const struct reader *reader, const cJSON *item, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
+bool warn_is_inherited(const struct reader *reader, const cJSON *system,
+                       const cJSON *item); /* from a base or a product */
+
 /* idle_machines.c: warns of keys of "disk" and "machine" that cannot change the run. */
 void warn_of_idle_machines(const struct reader *reader);
 /* For a key of "disk". The defaults give a sync to any system, and a stored scenario states them all. */

@@ -71,7 +71,7 @@ static bool is_lost(const struct scenario *scenario, const struct scenario *chan
     if (curable_is_guaranteed(scenario, check)) {
         return true;
     }
-    return claimed_holds(scenario, check->name) && !claimed_holds(changed, check->name);
+    return claimed_or_implied(scenario, check->name) && !claimed_or_implied(changed, check->name);
 }
 
 enum second_copy { COPY_NEVER, COPY_USUALLY, COPY_ALWAYS };

@@ -44,8 +44,17 @@ static bool is_claimed_of_data(const struct scenario *parted, const struct check
            assumption_broken_by(parted, check, parted->workloads[0].target) == ASSUMES_NOTHING;
 }
 
-/* Keeps the scenario's checks of safety, and adds those that its models claim under partitions. Linearizability implies
- * the weaker levels, so it saves their time. */
+/* A stronger claim saves the time of this one. */
+static bool is_implied(const struct scenario *parted, const struct check *check) {
+    for (const struct check *it = checks; it->name != nullptr; it++) {
+        if (it != check && check_implies(it, check->name) && is_claimed_of_data(parted, it)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Keeps the scenario's checks of safety, and adds those that its models claim under partitions. */
 static void expect_safety(const struct scenario *scenario, cJSON *root) {
     cJSON *given = cJSON_DetachItemFromObjectCaseSensitive(root, "expect"),
           *expect = cJSON_AddArrayToObject(root, "expect");
@@ -58,12 +67,11 @@ static void expect_safety(const struct scenario *scenario, cJSON *root) {
     struct scenario parted = *scenario;
     parted.faults = &(struct fault_config){.kind = FAULT_PARTITION};
     parted.fault_count = 1;
-    const bool is_linearizable = is_claimed_of_data(&parted, check_find("linearizable"));
     for (const struct check *check = checks; check->name != NULL; check++) {
         const bool is_main = text_has_word("linearizable bounded-staleness no-lost-writes", check->name);
         const bool is_wanted =
             is_main ? check_understands(check, &scenario->workloads[0]) && claimed_holds(&parted, check->name)
-                    : !is_linearizable && is_claimed_of_data(&parted, check);
+                    : is_claimed_of_data(&parted, check) && !is_implied(&parted, check);
         if (is_wanted && scenario_find_check(scenario, check->name) == NULL) {
             derive_add_check(root, check->name);
         }

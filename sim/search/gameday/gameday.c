@@ -150,7 +150,7 @@ static void note_scope(const struct run *run, struct set_result *one) {
     for (uint32_t i = 0; i < run->result->unchecked_count && text.length == 0; i++) {
         if (run->result->unchecked[i].is_excused) {
             text_add(&text, "%s (%s)", run->result->unchecked[i].name,
-                     reason_words(&run->result->unchecked[i].reason).text);
+                     unchecked_claim_words(&run->result->unchecked[i]).text);
         }
     }
     snprintf(one->unchecked, sizeof one->unchecked, "%s", text.bytes != NULL ? text.bytes : "");

@@ -8,7 +8,7 @@
 #include "sim/base/memory.h"
 #include "sim/check/checks.h"
 #include "sim/judge/claims.h"
-#include "sim/run/checks/assumptions.h"
+#include "sim/report/check_scope.h"
 #include "sim/run/checks/claimed.h"
 
 #include <string.h>
@@ -27,31 +27,10 @@ static bool is_claimed_under(const struct scenario *scenario, uint32_t system, c
            is_claimed_under(scenario, system, check, &(struct fault_config){.kind = FAULT_LYING_SYNC});
 }
 
-/* What a guarantee relies on, beyond the faults that it covers. */
-enum claim_condition { CONDITION_OF_CLOCKS, CONDITION_OF_DEPENDENCIES, CONDITION_OF_CLIENTS, CLAIM_CONDITIONS };
-
-static const struct {
-    const char *name, *words;
-} conditions[CLAIM_CONDITIONS] = {
-    [CONDITION_OF_CLOCKS] = {"clocks", "clocks are accurate"},
-    [CONDITION_OF_DEPENDENCIES] = {"dependencies",
-                                   "the systems that it uses lose no data, and return none that is old"},
-    [CONDITION_OF_CLIENTS] = {"clients", "no client crashes or retries at a bad moment"}};
-
-static bool has_condition(const struct scenario *scenario, const struct check *check, uint32_t system,
-                          enum claim_condition condition) {
-    static const char of_freshness[] = "linearizable strict-serializable sequential bounded-staleness read-your-writes "
-                                       "monotonic-reads writes-follow-reads";
-    if (condition == CONDITION_OF_CLOCKS) {
-        struct scenario calm = *scenario; /* a fault may end the guarantee, but not its condition */
-        calm.fault_count = 0;
-        return text_has_word(of_freshness, check->name) && freshness_needs_clocks(&calm, &scenario->systems[system]);
-    }
-    if (condition == CONDITION_OF_DEPENDENCIES) {
-        return assumption_of_dependencies_is_broken(scenario, system);
-    }
-    return assumption_of_clients_is_broken(scenario, check);
-}
+static const char *const condition_names[CLAIM_CONDITIONS] = {[CONDITION_OF_CLOCKS] = "clocks",
+                                                              [CONDITION_OF_DEPENDENCIES] = "dependencies",
+                                                              [CONDITION_OF_CLIENTS] = "clients",
+                                                              [CONDITION_OF_REGION] = "region"};
 
 /* It is no check, because a deposed leader can still serve an old value. But without it, reads are stale all the time.
  */
@@ -96,8 +75,8 @@ static void put_conditions(struct json_writer *json, const struct scenario *scen
                            const struct check *check) {
     struct text names = {0};
     for (enum claim_condition it = 0; it < CLAIM_CONDITIONS; it++) {
-        if (has_condition(scenario, check, system, it)) {
-            text_add(&names, "%s%s", names.length > 0 ? " " : "", conditions[it].name);
+        if (claim_has_condition(scenario, check, system, it)) {
+            text_add(&names, "%s%s", names.length > 0 ? " " : "", condition_names[it]);
         }
     }
     if (names.length > 0) {
@@ -165,10 +144,12 @@ bool baseline_check_conditions(struct stored_json *stored, const cJSON *scenario
 
 static bool still_holds(const struct scenario *scenario, uint32_t system, const char *check,
                         struct fault_config *fault) {
-    static const char weaker[] =
-        "bounded-staleness read-your-writes monotonic-reads monotonic-writes writes-follow-reads";
-    return is_claimed_under(scenario, system, check, fault) ||
-           (text_has_word(weaker, check) && is_claimed_under(scenario, system, "linearizable", fault));
+    for (const struct check *it = checks; it->name != nullptr; it++) {
+        if (check_implies(it, check) && is_claimed_under(scenario, system, it->name, fault)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* `stored` has the conditions of the system; NULL: the baseline is older. "": the check has no further one. */
@@ -176,15 +157,15 @@ static struct phrase find_new_condition(const cJSON *stored, const struct scenar
                                         const struct check *check) {
     const char *names = cJSON_GetStringValue(json_get(stored, check->name));
     for (enum claim_condition it = 0; it < CLAIM_CONDITIONS && stored != NULL; it++) {
-        const bool had_it = names != NULL && text_has_word(names, conditions[it].name);
-        if (!had_it && has_condition(scenario, check, system, it)) {
-            return phrase_of("%s", conditions[it].words);
+        const bool had_it = names != NULL && text_has_word(names, condition_names[it]);
+        if (!had_it && claim_has_condition(scenario, check, system, it)) {
+            return phrase_of("%s", claim_condition_words[it]);
         }
     }
     const double before = cJSON_GetNumberValue(json_get(stored, CLAIMED_DRIFT_PARAMETER));
     double ppm;
     if (claimed_drift_bound(&scenario->systems[system], &ppm) && ppm < before &&
-        has_condition(scenario, check, system, CONDITION_OF_CLOCKS)) {
+        claim_has_condition(scenario, check, system, CONDITION_OF_CLOCKS)) {
         return phrase_of("clocks drift by at most %s ppm, instead of %s", phrase_count(ppm).text,
                          phrase_count(before).text);
     }

@@ -1,5 +1,6 @@
 #include "sim/study/cases/case_results.h"
 
+#include "sim/analysis/design_facts.h"
 #include "sim/base/memory.h"
 #include "sim/evaluate/seed_sensitivity.h"
 #include "sim/judge/durability.h"
@@ -95,6 +96,9 @@ static struct phrase value_words(const struct run_expectation *judged) {
     if (goal->kind != EXPECT_METRIC) {
         return phrase_count(judged->value);
     }
+    if (bounds_words(metric_unit(goal->subject), &judged->bounds).text[0] != '\0') {
+        return goal_reached_words(judged);
+    }
     const struct phrase brief = judged->value > 0 ? phrase_seconds(judged->value) : phrase_of("0 s");
     const bool is_clear = !goal->has_high || !text_is_same(brief.text, phrase_seconds(goal->high).text);
     return metric_unit(goal->subject) == UNIT_SECONDS && is_clear ? brief : goal_reached_words(judged);
@@ -183,6 +187,8 @@ static struct phrase read_expectation(const struct run *run, const struct run_ex
         result->value = judged->value;
         result->strain = strain_of(goal, judged->value);
     }
+    result->is_regional = goal->kind == EXPECT_CHECK && judged->verdict == VERDICT_HOLDS &&
+                          claim_is_regional(run->scenario, goal->subject);
     if (goal->kind == EXPECT_METRIC) {
         return read_metric(run, judged, result);
     }

@@ -1,6 +1,6 @@
 #include "sim/study/choice/figures.h"
 
-#include "sim/judge/rules/rules.h"
+#include "sim/judge/hidden_loss.h"
 #include "sim/report/expectation.h"
 
 #include <string.h>
@@ -44,7 +44,7 @@ static enum verdict find_covered_loss(const struct run *run, const struct run_re
     }
     struct run_check row = {};
     if (loss != NULL) {
-        hidden_loss_check(run, NULL, &row);
+        hidden_loss_judge(run, &row);
     }
     return row.result.verdict;
 }

@@ -405,7 +405,7 @@ static void ask_model(const struct search_problem *problem, struct variant *vari
         variant->keeps_demands =
             !problem->demands_freshness && (!problem->demands_durability || claimed_holds(cut, "no-lost-writes"));
         for (uint32_t i = 0; i < cut->expectation_count; i++) {
-            variant->keeps_demands = variant->keeps_demands && claimed_holds(cut, cut->expectations[i].subject);
+            variant->keeps_demands = variant->keeps_demands && claimed_or_implied(cut, cut->expectations[i].subject);
         }
         variant->keeps_demands = variant->keeps_demands || variant->is_never_stale; /* that implies the others */
         variant->keeps_demands &= !problem->loses_no_write || !survival_of(design).can_lose_writes;

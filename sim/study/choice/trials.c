@@ -1,6 +1,6 @@
 #include "sim/study/choice/trials.h"
 
-#include "sim/judge/rules/rules.h"
+#include "sim/analysis/service/unserved.h"
 #include "sim/judge/vacuous.h"
 #include "sim/measure/metric.h"
 #include "sim/measure/metric_name.h"
@@ -143,7 +143,7 @@ static uint64_t find_unserved_goals(const struct search_problem *problem, const 
             continue;
         }
         for (uint32_t column = 0; column < problem->setting.region_count; column++) {
-            const double served = outages_served_share(run, goal, column);
+            const double served = unserved_measure_uptime(run, goal, column);
             if (served < goal->low && goals == 0) {
                 *why = phrase_of("%s is only %s in %s, which is not served during a fault", goal->subject,
                                  phrase_share(served).text, problem->setting.regions[column].place.text);

@@ -1,11 +1,11 @@
 #include "sim/study/sweep/sweep.h"
 
+#include "sim/analysis/service/unserved.h"
 #include "sim/base/memory.h"
 #include "sim/evaluate/evaluate.h"
 #include "sim/host/cores.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
-#include "sim/judge/rules/rules.h"
 #include "sim/report/run_report.h"
 
 #include <assert.h>
@@ -91,7 +91,7 @@ static void write_run(const struct sweep_options *sweep, struct scenario *scenar
                                   .checks = CHECKS_DEFER_SOMETIMES,
                                   .metrics = sweep->kept != NULL ? sweep->kept : sweep->metrics};
     scenario->seed = seed; /* the seed affects nothing else in the scenario */
-    struct evaluation_plan plan = {.skips_findings = !sweep->has_findings && !rules_need_analysis(scenario),
+    struct evaluation_plan plan = {.skips_findings = !sweep->has_findings && !limits_need_table(scenario),
                                    .confirms_effects = true,
                                    .find_unchanged = find_unchanged,
                                    .context = sweep->ignores_effects ? NULL : unchanged};

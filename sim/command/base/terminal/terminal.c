@@ -1,8 +1,8 @@
 /* Terminal output. Titles, names and paths come from other people's files: their control characters could rename the
  * window, hide lines or fake a verdict. So everything that is printed to a terminal passes through here, where they
  * become visible symbols. Our own colours and cursor movements are written as marks, which become escape sequences.
- * The log of a CI job shows escape sequences too, so pipes count as terminals there. Other pipes, and files, get all
- * characters as they are. Everywhere, a byte that is not UTF-8 becomes '?'. */
+ * Pipes and files get the symbols too, because `cat` and the viewers of logs obey escape sequences. Everywhere, a byte
+ * that is not UTF-8 becomes '?'. */
 #include "sim/command/base/terminal/terminal.h"
 
 #include "sim/base/hash.h"
@@ -56,11 +56,6 @@ static void add_character(struct terminal_text *text, struct text *out) {
         memcpy(text->character, "?", 2);
     }
     visible_mend_utf8(text->character, (size_t)text->held);
-    if (text->is_plain) {
-        text_add_bytes(out, text->character, (size_t)text->held);
-        text->held = text->length = 0;
-        return;
-    }
     bool is_layout = shown[0] == '\n' || shown[0] == '\t';
     if (!is_layout && visible_sign(shown, sign) > 0) {
         shown = sign;
@@ -112,14 +107,23 @@ static void add_byte(struct terminal_text *text, unsigned char byte, struct text
     }
 }
 
-void terminal_text_add(struct terminal_text *text, const char *bytes, size_t length, struct text *out) {
-    size_t bad;
-    if (text->is_plain && text->held == 0 && text_is_utf8(bytes, length, &bad)) {
-        text_add_bytes(out, bytes, length);
-        return;
+/* The bytes at the start that need no closer look. */
+static size_t count_ascii(const char *bytes, size_t length) {
+    size_t count = 0;
+    while (count < length && ((bytes[count] >= ' ' && bytes[count] < 0x7f) || bytes[count] == '\n')) {
+        count++;
     }
+    return count;
+}
+
+void terminal_text_add(struct terminal_text *text, const char *bytes, size_t length, struct text *out) {
     for (size_t i = 0; i < length; i++) {
-        add_byte(text, (unsigned char)bytes[i], out);
+        const size_t plain = text->is_plain && text->held == 0 ? count_ascii(bytes + i, length - i) : 0;
+        text_add_bytes(out, bytes + i, plain);
+        i += plain;
+        if (i < length) {
+            add_byte(text, (unsigned char)bytes[i], out);
+        }
     }
 }
 

@@ -6,7 +6,7 @@
 #include <stddef.h>
 #include <stdio.h>
 
-/* Call once, before anything is printed. From then on, control characters printed to a terminal are made visible,
+/* Call once, before anything is printed. From then on, control characters in all output are made visible,
  * except line breaks and tabs, and the marks below take effect. */
 void terminal_guard(void);
 

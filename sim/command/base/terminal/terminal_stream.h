@@ -13,7 +13,7 @@
 /* The state of one terminal's output: holds back an incomplete character. */
 struct terminal_text {
     bool is_log;       /* the log of a CI job: it has no marks, but takes some lines as commands */
-    bool is_plain;     /* a file, or another pipe: it has no marks, and gets control characters as they are */
+    bool is_plain;     /* a file, or another pipe: it has no marks */
     bool has_words;    /* the line has more than blanks and one colon so far */
     char last[2];      /* the last two bytes, the newest first */
     int marked;        /* bytes of a mark received so far */

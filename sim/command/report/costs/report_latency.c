@@ -4,6 +4,7 @@
 #include "sim/command/base/terminal/table.h"
 #include "sim/load/judged.h"
 #include "sim/measure/feeds/pages.h"
+#include "sim/report/metric_words.h"
 #include "sim/run/setting.h"
 
 #include <string.h>
@@ -67,8 +68,8 @@ static void add_row(struct latency_table *table, const char *label, const char *
         const struct phrase metric = phrase_of("%s.%s", subject, columns[i].metric);
         char text[NUMBER_BYTES];
         if (table->has_parts || !columns[i].is_in_service) {
-            const bool has_value = measures_value(measures, metric.text, all, &value);
-            table_cell(&table->cells, "%s", has_value ? metric_print(text, sizeof text, metric.text, value) : "-");
+            metric_print_bounded(text, sizeof text, table->run, metric.text, all);
+            table_cell(&table->cells, "%s", text);
         }
     }
     table_end_row(&table->cells);

@@ -2,6 +2,7 @@
 
 #include "sim/analysis/load/backlog.h"
 #include "sim/analysis/load/load_dial.h"
+#include "sim/analysis/service/unserved.h"
 #include "sim/base/memory.h"
 #include "sim/evaluate/evaluate.h"
 #include "sim/evaluate/seed_sensitivity.h"
@@ -12,7 +13,7 @@
 #include "sim/format/json.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
-#include "sim/judge/rules/rules.h"
+#include "sim/judge/measurement.h"
 #include "sim/judge/vacuous.h"
 #include "sim/report/design/load_words.h"
 #include "sim/report/expectation.h"
@@ -82,8 +83,9 @@ static bool is_met(const struct run *run, const struct run_expectation *judged) 
     if (!judged->has_value || !expectation_allows(judged->expectation, judged->value)) {
         return false;
     }
-    const struct run_expectation met = {judged->expectation, .has_value = true, .value = judged->value};
-    return unfinished_bound_limit(run, met).verdict == VERDICT_HOLDS;
+    const struct measurement figure =
+        measurement_of_limit(run, judged->expectation, WIDEN_UNFINISHED | WIDEN_CLOSED_LOAD);
+    return !figure.is_known || bounds_verdict(&figure.bounds, judged->expectation) == VERDICT_HOLDS;
 }
 
 /* Adds the first requirement that the run fails to `failure`. A metric without a value fails: nothing succeeded. */
@@ -187,7 +189,7 @@ static void take_findings(struct run *run, struct run_report *report, struct tri
     for (const struct run_expectation *it = run->result->expectations;
          it < run->result->expectations + run->result->expectation_count; it++) {
         const bool is_bound = it->expectation->kind == EXPECT_METRIC && is_requirement(it->expectation);
-        if (is_bound && it->verdict == VERDICT_INCONCLUSIVE && outages_limits_time(it->expectation) &&
+        if (is_bound && it->verdict == VERDICT_INCONCLUSIVE && limit_is_on_uptime(it->expectation) &&
             trial->failure.length == 0 && failure == NULL) {
             expectation_outcome(it, &trial->failure);
         }

@@ -46,6 +46,13 @@ static bool has_own_column(const char *bytes, size_t length) {
 /* A file also counts as a table if its first line has at least two words between commas, semicolons or tabs, whatever
  * the columns. */
 bool recorded_is_csv(const char *bytes, size_t length) {
+    char *start = memory_part(bytes, length < MOST_HEADER_BYTES ? length : MOST_HEADER_BYTES), separator;
+    const char *header = csv_skip_titles(start, &separator);
+    const bool has_title = header > start && has_own_column(header, strlen(header));
+    free(start);
+    if (has_title) {
+        return true;
+    }
     uint32_t separators = 0;
     size_t word = 0;
     for (size_t i = 0; i < length && bytes[i] != '\n' && bytes[i] != '\r'; i++) {

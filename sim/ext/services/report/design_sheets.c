@@ -44,8 +44,7 @@ static char *metric_cell(const struct run *run, const char *owner, const char *m
     double value;
     const struct window *all = measures_find_window(run->measures, "all");
     const bool is_shown = !hides_zero || (measures_value(run->measures, name, all, &value) && value != 0);
-    char *cell =
-        is_shown && metric_print_bounded(text, sizeof text, run->measures, name, all) ? memory_text(text) : NULL;
+    char *cell = is_shown && metric_print_bounded(text, sizeof text, run, name, all) ? memory_text(text) : NULL;
     free(name);
     return cell;
 }

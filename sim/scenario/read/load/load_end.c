@@ -33,7 +33,8 @@ static sim_time needed_end(const struct scenario *scenario, const struct workloa
     return needed;
 }
 
-void load_end_fill(struct reader *reader) {
+/* False: the run is long enough. */
+static bool lengthen(struct reader *reader) {
     struct scenario *scenario = reader->scenario;
     cJSON *root = reader->source->tree;
     sim_time duration = scenario->duration;
@@ -46,7 +47,7 @@ void load_end_fill(struct reader *reader) {
         }
     }
     if (duration == scenario->duration) {
-        return;
+        return false;
     }
     assert(duration > scenario->duration);
     scenario->duration = duration;
@@ -56,5 +57,12 @@ void load_end_fill(struct reader *reader) {
         if (json_get(item, "until") == NULL) {
             reader->workloads[i].until = workload_usual_end(&scenario->workloads[i], duration);
         }
+    }
+    return true;
+}
+
+/* A fault that outlasted the run may end within the longer one. */
+void load_end_fill(struct reader *reader) {
+    while (lengthen(reader)) {
     }
 }

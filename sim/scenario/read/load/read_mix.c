@@ -1,7 +1,6 @@
 /* Which operations a workload invokes: its mix, or a YCSB workload that defines a mix. */
 #include "sim/scenario/read/additions.h"
 #include "sim/scenario/read/reader.h"
-#include "sim/scenario/read/warnings.h"
 
 static const char *const ycsb_names[] = {"A", "B", "C", "D", "E", "F", NULL};
 
@@ -129,25 +128,11 @@ static bool read_shares(struct reader *reader, const cJSON *item, struct workloa
     return reader->source->problems.count == before;
 }
 
-static void warn_of_unsent(const struct reader *reader, const cJSON *mix) {
-    static const char *const names[] = {"delete", "insert", "append"};
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        const cJSON *share = json_get(mix, names[i]);
-        if (share != NULL) {
-            warn_of_no_effect(reader, share, "\"%s\" has no effect, because a program's protocol has no such request",
-                              names[i]);
-        }
-    }
-}
-
 /* A model that does not understand an operation would never reply to it. */
 static void check_operations(struct reader *reader, const cJSON *item, const struct workload_config *workload) {
     const struct model *model = workload->target == UINT32_MAX ? NULL : reader->systems[workload->target].model;
     if (model == NULL) {
         return;
-    }
-    if (model->check_system != NULL && workload_kinds[workload->kind].family == FAMILY_REGISTERS) {
-        warn_of_unsent(reader, json_get(item, "mix"));
     }
     uint64_t needed = workload->read_modify_write ? 1u << OP_CAS : 0;
     for (uint32_t kind = 0; kind < OPERATION_COUNT; kind++) {

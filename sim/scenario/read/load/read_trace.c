@@ -8,6 +8,7 @@
 #include "sim/format/csv.h"
 #include "sim/scenario/read/reader.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -27,6 +28,8 @@ struct trace {
     bool has_header; /* without one, each line has a time */
     uint32_t column; /* of the times */
     char separator;
+    /* Dates such as 10/12/2025 have the month or the day first. Only a number above 12 shows which. */
+    enum day_order { ORDER_UNKNOWN, MONTH_FIRST, DAY_FIRST } order;
 };
 
 /* ---- One time ---- */
@@ -122,6 +125,45 @@ static bool read_iso_date(const char *text, struct arrival *to) {
            read_time_of_day(&text, days_of(year, month, day), to) && *text == '\0';
 }
 
+/* One or two digits. */
+static bool read_short_number(const char **text, int64_t *number) {
+    const size_t digits = strspn(*text, "0123456789");
+    return (digits == 1 || digits == 2) && read_digits(text, (int)digits, number);
+}
+
+/* The start of "10/13/2025 1:55:36 PM" or "13.10.2025 13:55:36"; moves `*text` past the blank. */
+static bool read_local_day(const char **text, int64_t numbers[static 3]) {
+    return read_short_number(text, &numbers[0]) && skip(text, "/.-") && read_short_number(text, &numbers[1]) &&
+           skip(text, "/.-") && read_digits(text, 4, &numbers[2]) && skip(text, " ");
+}
+
+static enum day_order order_of(const char *text) {
+    int64_t numbers[3];
+    const bool has_dots = text[strspn(text, "0123456789")] == '.';
+    if (!read_local_day(&text, numbers)) {
+        return ORDER_UNKNOWN;
+    }
+    return numbers[0] > 12 || has_dots ? DAY_FIRST : numbers[1] > 12 ? MONTH_FIRST : ORDER_UNKNOWN;
+}
+
+static bool read_local_date(const char *text, enum day_order order, struct arrival *to) {
+    int64_t numbers[3], hour;
+    if (!read_local_day(&text, numbers) || (order == ORDER_UNKNOWN && numbers[0] != numbers[1]) ||
+        !read_short_number(&text, &hour)) {
+        return false;
+    }
+    const int64_t day = numbers[order == MONTH_FIRST], month = numbers[order != MONTH_FIRST];
+    char time[48];
+    snprintf(time, sizeof time, "%02d%.40s", (int)hour, text);
+    text = time;
+    if (!is_day(numbers[2], month, day) || !read_time_of_day(&text, days_of(numbers[2], month, day), to)) {
+        return false;
+    }
+    const bool is_pm = strcasecmp(text, " PM") == 0, is_am = strcasecmp(text, " AM") == 0;
+    to->at += ((is_pm ? 12 : 0) - ((is_pm || is_am) && hour == 12 ? 12 : 0)) * 3600 * SIM_SECOND;
+    return *text == '\0' || ((is_pm || is_am) && hour >= 1 && hour <= 12);
+}
+
 /* "[10/Oct/2000:13:55:36 -0700]", which access logs have somewhere in the line */
 static bool read_log_date(const char *line, struct arrival *to) {
     static const char months[] = "JanFebMarAprMayJunJulAugSepOctNovDec";
@@ -154,9 +196,10 @@ static bool read_since_start(const char *text, struct arrival *to) {
     return units_read_duration(text, &to->at, error, sizeof error) && to->at >= 0 && to->at <= INT64_MAX / 4;
 }
 
-static bool read_time(const char *text, struct arrival *to) {
+static bool read_time(const char *text, enum day_order order, struct arrival *to) {
     *to = (struct arrival){0};
-    return read_epoch(text, to) || read_iso_date(text, to) || read_since_start(text, to);
+    return read_epoch(text, to) || read_iso_date(text, to) || read_local_date(text, order, to) ||
+           read_since_start(text, to);
 }
 
 /* ---- Lines ---- */
@@ -171,9 +214,8 @@ static bool is_time_column(const char *name) {
     return names[i] != NULL;
 }
 
-/* Whether the row at `*at` names columns, one of which holds the times. If so, moves `*at` behind it. */
-static bool read_header(struct trace *trace, const char **at) {
-    const char separator = csv_separator(*at), *next = *at;
+/* Whether the row at `next` names columns, one of which holds the times. If so, moves `*at` behind it. */
+static bool read_header_at(struct trace *trace, const char *next, char separator, const char **at) {
     csv_read_row(&next, separator, &trace->row);
     for (uint32_t i = 0; i < trace->row.count && trace->row.open_quote == NULL; i++) {
         if (is_time_column(trace->row.cells[i].text)) {
@@ -186,6 +228,25 @@ static bool read_header(struct trace *trace, const char **at) {
         }
     }
     return false;
+}
+
+static bool read_header(struct trace *trace, const char **at) {
+    char separator;
+    const char *below_titles = csv_skip_titles(*at, &separator);
+    return (below_titles > *at && read_header_at(trace, below_titles, separator, at)) ||
+           read_header_at(trace, *at, csv_separator(*at), at);
+}
+
+static enum day_order find_order(struct trace *trace, const char *rows) {
+    enum day_order order = ORDER_UNKNOWN;
+    for (int64_t numbers[3]; order == ORDER_UNKNOWN && csv_next_row(&rows, trace->separator, &trace->row);) {
+        const char *text = csv_text(&trace->row, trace->column);
+        order = order_of(text);
+        if (!read_local_day(&text, numbers)) {
+            break;
+        }
+    }
+    return order;
 }
 
 /* A line of an access log is not CSV, so its quotes mean nothing. */
@@ -212,14 +273,21 @@ static void add_arrival(struct trace *trace, struct arrival arrival, uint32_t nu
     }
 }
 
-static void read_row(struct trace *trace, const char *line, uint32_t number) {
+/* False: the rest of the file would only repeat its problem. */
+static bool read_row(struct trace *trace, const char *line, uint32_t number) {
     struct problems *problems = &trace->reader->source->problems;
+    const char *text = csv_text(&trace->row, trace->column);
     struct arrival arrival;
     if (trace->row.open_quote != NULL) {
         problems_add(problems, trace->file, number, 1, CSV_OPEN_QUOTE);
-    } else if (read_time(csv_text(&trace->row, trace->column), &arrival) ||
-               (!trace->has_header && read_logged_time(line, &arrival))) {
+    } else if (read_time(text, trace->order, &arrival) || (!trace->has_header && read_logged_time(line, &arrival))) {
         add_arrival(trace, arrival, number);
+    } else if (csv_is_total(&trace->row)) {
+        problems_add(problems, trace->file, number, 1, CSV_TOTAL);
+    } else if (trace->order == ORDER_UNKNOWN && read_local_date(text, MONTH_FIRST, &arrival)) {
+        problems_add(problems, trace->file, number, 1,
+                     "\"%.40s\" may have the day or the month first; expected dates such as 2025-10-12 13:55:36", text);
+        return false;
     } else {
         const size_t length = strcspn(line, "\r\n");
         problems_add(problems, trace->file, number, 1,
@@ -227,6 +295,7 @@ static void read_row(struct trace *trace, const char *line, uint32_t number) {
                      "a date, or a first line with a column \"time\"",
                      length < 60 ? (int)length : 60, line);
     }
+    return true;
 }
 
 static void read_lines(struct trace *trace, const char *text) {
@@ -242,13 +311,15 @@ static void read_lines(struct trace *trace, const char *text) {
             continue;
         }
         struct arrival logged;
-        if (!is_first || read_logged_time(line, &logged) || !read_header(trace, &text)) {
+        const bool is_header = is_first && !read_logged_time(line, &logged) && read_header(trace, &text);
+        trace->order = is_first ? find_order(trace, text) : trace->order;
+        is_first = false;
+        if (!is_header) {
             csv_read_row(&text, trace->separator, &trace->row);
-            if (trace->row.count > 0) {
-                read_row(trace, line, place.line);
+            if (trace->row.count > 0 && !read_row(trace, line, place.line)) {
+                break;
             }
         }
-        is_first = false;
     }
     if (trace->count > JSON_MOST_VALUES) {
         problems_add(&trace->reader->source->problems, trace->file, place.line, 1,

@@ -1,12 +1,8 @@
-/* Limits that the table of service judges too, because their metrics leave something out. The metrics of outages leave
- * out each one that is shorter than "outage_after". The metric "availability" counts the time in which any request
- * succeeds, so other requests and other regions can hide those that are not served. */
-#include "sim/judge/rules/rules.h"
+#include "sim/analysis/service/unserved.h"
 
 #include "sim/analysis/analysis.h"
 #include "sim/measure/metric_name.h"
 #include "sim/measure/time/interval.h"
-
 #include <assert.h>
 #include <math.h>
 
@@ -19,13 +15,28 @@ static int kind_of(const struct expectation *limit) {
     return is_of_all ? OUTAGE_OF_ALL : (int)access_of((enum operation_kind)operation);
 }
 
-/* ---- Short outages ---- */
-
-bool outages_is_short_limit(const struct scenario *scenario, const struct expectation *limit) {
+bool limit_is_on_short_outages(const struct scenario *scenario, const struct expectation *limit) {
     return limit->kind == EXPECT_METRIC && !limit->is_effect && limit->has_high &&
            limit->high < (double)scenario->outage_after / 1e9 &&
            metric_ends_with(limit->subject, METRIC_OUTAGE, METRIC_TOTAL | METRIC_LONGEST);
 }
+
+bool limit_is_on_uptime(const struct expectation *limit) {
+    return limit->kind == EXPECT_METRIC && !limit->is_effect && limit->has_low &&
+           metric_is(limit->subject, "availability");
+}
+
+bool limits_need_table(const struct scenario *scenario) {
+    for (uint32_t i = 0; i < scenario->expectation_count; i++) {
+        const struct expectation *it = &scenario->expectations[i];
+        if (limit_is_on_short_outages(scenario, it) || limit_is_on_uptime(it) || expectation_is_rpo(it)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- Short outages ---- */
 
 /* The part of an outage that lies in the window. */
 static double length_within(const struct outage *outage, const struct window *window) {
@@ -50,12 +61,12 @@ static struct outage join_outages(const struct period_cells *cells, struct outag
     return outage;
 }
 
-static double measure_outages(const struct run *run, const struct expectation *limit) {
+double unserved_measure_outages(const struct run *run, const struct expectation *limit) {
     const struct run_cells *cells = &run->analysis->cells;
     struct window own;
     struct interval interval;
     const struct window *window = run_expectation_window(run, limit, &own, &interval);
-    assert(window != nullptr); /* the limit holds by its metric */
+    assert(window != nullptr);
     const int kind = kind_of(limit);
     const bool is_total = metric_name_of(limit->subject).last == METRIC_TOTAL;
     double value_s = 0;
@@ -70,34 +81,14 @@ static double measure_outages(const struct run *run, const struct expectation *l
     return value_s;
 }
 
-struct run_expectation outages_bound_short(const struct run *run, struct run_expectation row) {
-    const struct expectation *limit = row.expectation;
-    if (row.verdict != VERDICT_HOLDS || !outages_is_short_limit(run->scenario, limit)) {
-        return row;
-    }
-    const double floor_s = (double)run->scenario->outage_after / 1e9;
-    if (metric_has_owner(limit->subject) && run->scenario->workload_count > 1) {
-        row.has_value = false;
-        return row_inconclusive(row, (struct reason){REASON_SHORT_OUTAGES_POOLED, .figures = {floor_s}});
-    }
-    row.value = fmax(row.value, measure_outages(run, limit));
-    return row.value > limit->high ? row_violated(row, (struct reason){REASON_SHORT_OUTAGE, .figures = {floor_s}})
-                                   : row;
-}
-
-/* ---- Availability by time ---- */
-
-bool outages_limits_time(const struct expectation *limit) {
-    return limit->kind == EXPECT_METRIC && !limit->is_effect && limit->has_low &&
-           metric_is(limit->subject, "availability");
-}
+/* ---- Regions ---- */
 
 static double share_of_window(const struct window *window, struct interval time) {
     const sim_time shared = window_length_within(window, time);
     return shared > 0 ? (double)shared / (double)window_length(window) : 0;
 }
 
-double outages_served_share(const struct run *run, const struct expectation *limit, uint32_t column) {
+double unserved_measure_uptime(const struct run *run, const struct expectation *limit, uint32_t column) {
     const struct run_cells *cells = &run->analysis->cells;
     struct window own;
     struct interval interval;
@@ -134,41 +125,19 @@ static bool counts_column(const struct run *run, const struct expectation *limit
     return false;
 }
 
-struct run_expectation outages_bound_regions(const struct run *run, struct run_expectation row) {
-    const struct choice_setting *setting = &run->analysis->setting;
-    const struct expectation *limit = row.expectation;
-    if (row.verdict != VERDICT_HOLDS || !outages_limits_time(limit) || setting->region_count <= 1) {
-        return row;
-    }
-    for (uint32_t column = 0; column < setting->region_count; column++) {
-        const struct cell normal = cells_sum(&run->analysis->cells.periods[NORMAL_PERIOD], 1u << column, OUTAGE_OF_ALL);
-        double served = outages_served_share(run, limit, column);
+uint32_t unserved_find_worst_region(const struct run *run, const struct expectation *limit, double *share) {
+    const struct analysis *analysis = run->analysis;
+    uint32_t worst = UINT32_MAX;
+    for (uint32_t column = 0; column < analysis->setting.region_count && analysis->setting.region_count > 1; column++) {
+        const struct cell normal = cells_sum(&analysis->cells.periods[NORMAL_PERIOD], 1u << column, OUTAGE_OF_ALL);
+        double served = fmax(unserved_measure_uptime(run, limit, column), 0);
         if (cell_failed_share(&normal) >= NOT_SERVED_SHARE) {
             served = fmin(served, 1 - cell_failed_share(&normal));
         }
-        if (served < limit->low && counts_column(run, limit, column)) {
-            const char *noun =
-                setting->nouns[setting->nouns[ACCESS_WRITE].text[0] != '\0' ? ACCESS_WRITE : ACCESS_READ].text;
-            return row_inconclusive(row, (struct reason){REASON_REGION_UNSERVED, .figures = {fmax(served, 0)},
-                                                         .names = {setting->regions[column].place.text, noun}});
+        if (counts_column(run, limit, column) && (worst == UINT32_MAX || served < *share)) {
+            worst = column;
+            *share = served;
         }
     }
-    return row;
-}
-
-/* No time is an outage while some requests succeed, however many of the others fail. */
-struct run_expectation outages_bound_failures(const struct run *run, struct run_expectation row) {
-    const struct expectation *limit = row.expectation;
-    struct window own;
-    struct interval interval;
-    double nines;
-    if (row.verdict != VERDICT_HOLDS || !row.has_value || !outages_limits_time(limit) ||
-        !measures_value(run->measures, metric_sibling(limit->subject, "nines").name,
-                        run_expectation_window(run, limit, &own, &interval), &nines)) {
-        return row;
-    }
-    const double served = 1 - pow(10, -nines);
-    const bool hides_failures = served < limit->low && served < row.value - MANY_FAILURES;
-    return hides_failures ? row_inconclusive(row, (struct reason){REASON_SOME_REQUESTS_FAIL, .figures = {1 - served}})
-                          : row;
+    return worst;
 }

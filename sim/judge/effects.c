@@ -1,6 +1,4 @@
-/* People often change a scenario to fix the problem that it shows. So a changed scenario need not show an expected
- * violation, or an effect. Only its author knows which bounds are effects: a cap on a throughput may be a quota. */
-#include "sim/judge/rules/rules.h"
+#include "sim/judge/effects.h"
 
 #include "sim/base/memory.h"
 #include "sim/run/planner.h"

@@ -1,10 +1,4 @@
-/* Acknowledged writes that a fault destroys, and whose keys are written again before the run ends.
- *
- * The final values do not show such a loss. So these rules ask for a rerun whose clients stop when the fault begins. Up
- * to then both runs are the same, and afterwards nothing hides the loss. They do that for the last fault that takes
- * nodes down or damages their disks, and for the one that hits most nodes. They do not for a model that claims to lose
- * nothing under these faults, or that lists the writes that it holds. */
-#include "sim/judge/rules/rules.h"
+#include "sim/judge/hidden_loss.h"
 
 #include "sim/check/data/final.h"
 #include "sim/load/judged.h"
@@ -74,12 +68,12 @@ static void find_suspects(const struct run *run, const struct fault_occurrence *
     }
 }
 
-/* False: the rerun is not needed, or is refused. */
+static bool needs_rerun(const struct run *run, const struct fault_occurrence *suspect) {
+    return suspect != nullptr && !run->was_stopped && may_hide_loss(run->scenario) && !is_case_with_rpo(run->scenario);
+}
+
 static bool rerun_quietly(const struct run *run, const struct fault_occurrence *suspect, struct rerun rerun,
                           void *answer) {
-    if (suspect == nullptr || !may_hide_loss(run->scenario) || is_case_with_rpo(run->scenario)) {
-        return false;
-    }
     rerun.change = RERUN_CLIENTS_STOP;
     rerun.at = suspect->start;
     return run_again(run, &rerun, answer) == RERUN_RAN;
@@ -104,15 +98,21 @@ static const struct operation *find_write(const struct run *run, const struct ch
 }
 
 /* The loss is certain for the last fault. After an earlier one, the rerun may have lost the write at a later time. */
-void hidden_loss_check(const struct run *run, const struct check_question *, struct run_check *row) {
+void hidden_loss_judge(const struct run *run, struct run_check *row) {
     struct check_result *result = &row->result;
     const struct fault_occurrence *suspects[SUSPECT_COUNT] = {};
     if (result->verdict != VERDICT_VIOLATED) {
         find_suspects(run, suspects);
     }
     for (int i = 0; i < SUSPECT_COUNT; i++) {
-        struct check_result found;
-        if (!rerun_quietly(run, suspects[i], (struct rerun){.read = read_lost_writes}, &found) || found.count == 0) {
+        struct check_result found = {};
+        if (needs_rerun(run, suspects[i]) &&
+            !rerun_quietly(run, suspects[i], (struct rerun){.read = read_lost_writes}, &found) &&
+            result->verdict == VERDICT_HOLDS && verdict_chances(result) > 0) {
+            result->verdict = VERDICT_INCONCLUSIVE;
+            row->reason.code = REASON_LOSS_NOT_REPEATED;
+        }
+        if (found.count == 0) {
             continue;
         }
         const struct operation *write = i == LAST ? find_write(run, &found, suspects[i]->start) : nullptr;
@@ -145,48 +145,35 @@ static void read_metric(const struct run *quiet, const struct rerun *rerun, void
     *(double *)answer = window != nullptr && measures_value(quiet->measures, limit->subject, window, &lost) ? lost : 0;
 }
 
-/* 0: nothing is lost, or there is no rerun. */
-static double measure_quietly(const struct run *run, const struct fault_occurrence *suspect,
-                              const struct expectation *limit) {
+struct hidden_loss hidden_loss_measure(const struct run *run, const struct expectation *limit) {
     const struct rerun rerun = {.needs_operations = limit->until != 0, .read = read_metric, .context = limit};
-    double lost = 0;
-    return rerun_quietly(run, suspect, rerun, &lost) ? lost : 0;
-}
-
-struct run_expectation hidden_loss_bound_limit(const struct run *run, struct run_expectation row) {
-    const struct expectation *limit = row.expectation;
-    const bool is_cap = !limit->has_low && (limit->has_high || (limit->has_equal && limit->equal == 0));
-    if (row.verdict != VERDICT_HOLDS || !is_cap || !metric_is(limit->subject, "write.lost")) {
-        return row;
-    }
     const struct fault_occurrence *suspects[SUSPECT_COUNT] = {};
+    struct hidden_loss loss = {.stop = SIM_NEVER};
     find_suspects(run, suspects);
     for (int i = 0; i < SUSPECT_COUNT; i++) {
-        const double lost = measure_quietly(run, suspects[i], limit);
-        if (lost > row.value && !expectation_allows(limit, lost)) {
-            row.has_value = false;
-            return row_inconclusive(
-                row, (struct reason){REASON_LOSS_UNDERCOUNTED, .figures = {lost}, .times = {suspects[i]->start}});
+        double lost = 0;
+        loss.is_refused |= needs_rerun(run, suspects[i]) && !rerun_quietly(run, suspects[i], rerun, &lost);
+        if (lost > loss.writes) {
+            loss.writes = lost;
+            loss.stop = suspects[i]->start;
         }
     }
-    return row;
+    return loss;
 }
 
 bool hidden_loss_count(const struct run *run, struct hidden_loss *loss) {
     const struct expectation whole = {.subject = "write.lost", .window = "all"};
     const struct fault_occurrence *suspects[SUSPECT_COUNT] = {};
+    double own;
     find_suspects(run, suspects);
     if ((suspects[LAST] == nullptr && suspects[WIDEST] == nullptr) ||
-        !measures_value(run->measures, whole.subject, measures_find_window(run->measures, whole.window),
-                        &loss->writes)) {
+        !measures_value(run->measures, whole.subject, measures_find_window(run->measures, whole.window), &own)) {
         return false;
     }
-    loss->stop = SIM_NEVER;
-    for (int i = 0; i < SUSPECT_COUNT; i++) {
-        const double lost = measure_quietly(run, suspects[i], &whole);
-        if (lost > loss->writes) {
-            *loss = (struct hidden_loss){.writes = lost, .stop = suspects[i]->start};
-        }
+    *loss = hidden_loss_measure(run, &whole);
+    if (own >= loss->writes) {
+        loss->writes = own;
+        loss->stop = SIM_NEVER;
     }
     return true;
 }

@@ -1,0 +1,10 @@
+/* Operations and settings that a model would drop, although they could change the verdict. */
+#ifndef SIM_SCENARIO_READ_DROPPED_SETTINGS_H
+#define SIM_SCENARIO_READ_DROPPED_SETTINGS_H
+
+#include "sim/scenario/read/reader.h"
+
+/* Refuses them in a file that a person has written. Any other scenario opens, and gets `dropped`. */
+void dropped_settings_find(struct reader *reader);
+
+#endif
