@@ -469,6 +469,7 @@ scripts = {
   'docs/readme': 'quick',
   'docs/reference': 'quick libraries',
   'check/three_runs': 'slow',
+  'judge/rules': 'slow',
   'command/about/completion': 'quick',
   'command/about/explaining': 'quick',
   'command/test/ci_text': 'quick',

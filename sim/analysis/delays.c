@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/caller/node_calls.h"
+#include "sim/machine/internal.h"
 #include "sim/scenario/model_traits.h"
 
 #include <stdlib.h>
@@ -62,13 +63,15 @@ static void add_step(struct delay_watch *watch, struct timed_step step) {
 static void on_sent(void *context, const struct message_notice *notice) {
     struct delay_watch *watch = context;
     if (notice->arrives != SIM_NEVER) {
-        add_step(watch, (struct timed_step){STEP_MESSAGE, notice->from, notice->to,
+        add_step(watch, (struct timed_step){.kind = DELAY_OF_MESSAGE,
+                                            notice->from,
+                                            notice->to,
                                             notice->arrives - world_now(watch->run->world)});
     }
 }
 
 static void on_work(void *watch, node_id node, bool is_sync, sim_time takes) {
-    add_step(watch, (struct timed_step){is_sync ? STEP_SYNC : STEP_SERVICE, node, node, takes});
+    add_step(watch, (struct timed_step){.kind = is_sync ? DELAY_OF_SYNC : DELAY_OF_SERVICE, node, node, takes});
 }
 
 static void look(struct run_watcher *watcher) {

@@ -4,9 +4,9 @@
 
 #include "sim/analysis/utilisation.h"
 
-enum step_kind { STEP_MESSAGE, STEP_SYNC, STEP_SERVICE };
+enum delay_kind { DELAY_OF_MESSAGE, DELAY_OF_SYNC, DELAY_OF_SERVICE };
 struct timed_step {
-    enum step_kind kind;
+    enum delay_kind kind;
     node_id from, to; /* the same, except for a message */
     sim_time took;
     sim_time timeout; /* the shorter one of `from` and `to`; 0: there is no such step */

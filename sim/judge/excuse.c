@@ -155,7 +155,7 @@ static const struct operation *find_redelivery(const struct history *history) {
 static struct reason find_client_event(const struct accusation *it) {
     const struct run *run = it->run;
     const struct history *history = load_judged(run->load);
-    const bool counts_effects = text_has_word("exactly-once appended-once", it->check->name);
+    const bool counts_effects = assumption_forbids_retries(it->check);
     if (!assumption_of_clients_is_broken(run->scenario, it->check)) {
         return (struct reason){};
     }
@@ -238,8 +238,9 @@ static void watch_delays(void *watch, struct run *run) {
 }
 
 static struct reason find_delay_in(const struct run *run, struct interval period) {
-    static const enum reason_code codes[] = {
-        [STEP_MESSAGE] = REASON_SLOW_MESSAGE, [STEP_SYNC] = REASON_SLOW_SYNC, [STEP_SERVICE] = REASON_SLOW_SERVICE};
+    static const enum reason_code codes[] = {[DELAY_OF_MESSAGE] = REASON_SLOW_MESSAGE,
+                                             [DELAY_OF_SYNC] = REASON_SLOW_SYNC,
+                                             [DELAY_OF_SERVICE] = REASON_SLOW_SERVICE};
     constexpr sim_time steps_of_request = 4; /* two round trips, as for an election, or a write at a follower */
     struct delay_watch *watch = delay_watch_new(period);
     const enum rerun_end end = run_again(

@@ -83,7 +83,7 @@ class Trial:
             if relation in relations:
                 sample = json.loads((DATA / "known-faults" / f"{name}.json").read_text())
                 is_there = any(re.match(alarm, ": ".join(it)) for it in self.judge.alarms(relation, sample)) and re.search(marks, json.dumps(sample))
-                tap.case(f"the known fault {name} is still there", [] if is_there else ["it is gone: delete it from known_faults.py, and keep its sample as a test"])
+                tap.case(f"the known fault {name} is still there", [] if is_there else ["it is gone: delete it from known_faults.py, and move its sample to the folder fixed"])
 
     def check_applied(self, least_shares):
         """A relation whose preconditions are seldom met would pass for nothing."""

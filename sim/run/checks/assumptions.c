@@ -57,7 +57,7 @@ bool assumption_of_clients_is_broken(const struct scenario *scenario, const stru
             when != ACKNOWLEDGE_WITH_OUTCOME) {
             return true;
         }
-        if (text_has_word("exactly-once appended-once", check->name) && it->policy.retries.attempts > 1) {
+        if (assumption_forbids_retries(check) && it->policy.retries.attempts > 1) {
             return true;
         }
     }
@@ -194,4 +194,8 @@ struct broken_skew assumption_find_skew(const struct run *run, uint32_t system, 
     const char *fault = was_beyond ? nullptr : find_skewing_fault(run->cluster, config, bound, until);
     const bool is_broken = was_beyond || fault != nullptr || measure_skew(run->cluster, config, until) >= bound;
     return (struct broken_skew){is_broken ? parameter : nullptr, fault};
+}
+
+bool assumption_forbids_retries(const struct check *check) {
+    return text_has_word("exactly-once appended-once", check->name);
 }

@@ -16,6 +16,7 @@ enum assumption {
 /* The first one that a run of the scenario could break; ASSUMES_NOTHING: none. */
 enum assumption assumption_broken_by(const struct scenario *scenario, const struct check *check, uint32_t system);
 bool assumption_needs_clocks(const struct scenario *scenario, const struct check *check, uint32_t system);
+bool assumption_forbids_retries(const struct check *check); /* it counts effects, which a retry can double */
 bool assumption_of_dependencies_is_broken(const struct scenario *scenario, uint32_t system);
 bool assumption_of_clients_is_broken(const struct scenario *scenario, const struct check *check);
 

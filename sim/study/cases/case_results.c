@@ -187,8 +187,10 @@ static struct phrase read_expectation(const struct run *run, const struct run_ex
         result->value = judged->value;
         result->strain = strain_of(goal, judged->value);
     }
-    result->is_regional = goal->kind == EXPECT_CHECK && judged->verdict == VERDICT_HOLDS &&
-                          claim_is_regional(run->scenario, goal->subject);
+    if (goal->kind == EXPECT_CHECK && judged->verdict == VERDICT_HOLDS &&
+        claim_is_regional(run->scenario, goal->subject)) {
+        show(result, "within a region");
+    }
     if (goal->kind == EXPECT_METRIC) {
         return read_metric(run, judged, result);
     }

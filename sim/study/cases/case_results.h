@@ -18,7 +18,6 @@ struct case_result {
     double value, limit; /* NAN: there is none */
     double strain;       /* of two results with one verdict, the one with more is worse */
     bool is_latency;
-    bool is_regional;         /* a guarantee for clients that stay in their region */
     bool is_near;             /* a latency that fails by less than the usual error of an estimated round trip */
     uint32_t own_expectation; /* its index in the case */
     uint64_t seed;

@@ -11,7 +11,7 @@ struct run_figures {
     struct pacelc_evidence evidence;
     struct phrase failure; /* the first expectation or check that does not hold; "": none */
     /* What the check no-lost-writes finds if no period has lost writes. It holds unless later writes hide a loss, or
-     * may do so (sim/judge/rules/hidden_loss.c). */
+     * may do so (sim/judge/hidden_loss.h). */
     enum verdict covered_loss;
     struct run_report report; /* last, so that a copy can end with its findings */
 };

@@ -142,9 +142,6 @@ void requirement_split_name(const struct requirement_column *column, struct phra
 
 struct phrase requirement_cell_words(const struct requirement_cell *cell) {
     static const char *const marks[] = {[VERDICT_HOLDS] = "✓", [VERDICT_VIOLATED] = "✗", [VERDICT_INCONCLUSIVE] = "?"};
-    if (cell->worst.is_regional) {
-        return phrase_of("within a region %s", marks[cell->worst.verdict]);
-    }
     return phrase_of("%s %s%s", cell->worst.shown, marks[cell->worst.verdict], cell->worst.is_near ? " ≈" : "");
 }
 

@@ -55,7 +55,7 @@ void point_write(struct run *run, uint64_t point, const char *const *kept, const
                                    */
 void point_write_regions(const struct run *run, struct text *out);
 
-/* Adds write.lost once more, with the losses that later writes hide (sim/judge/rules/hidden_loss.c). */
+/* Adds write.lost once more, with the losses that later writes hide (sim/judge/hidden_loss.h). */
 #define RECORD_UNCOVERED "runs whose clients stop at the fault"
 void point_write_covered_loss(const struct run *run, struct text *out);
 

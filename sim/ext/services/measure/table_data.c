@@ -124,7 +124,10 @@ struct staleness table_data_staleness(const struct measures *measures, struct en
         both.operations[i].workload =
             both.operations[i].workload < others ? both.operations[i].workload : (uint16_t)others;
     }
-    struct evidence evidence = {.history = &both, .config = &config, .ended = measures->evidence.ended};
+    struct evidence evidence = {.history = &both,
+                                .config = &config,
+                                .ended = measures->evidence.ended,
+                                .inspected = measures->evidence.inspected};
     struct key_histories keys = key_histories_make(&evidence);
     struct staleness staleness = staleness_measure(&evidence, &keys);
     key_histories_free(&keys);
