@@ -11,12 +11,12 @@
 
 /* What a call does to one key or message. */
 struct access {
-    uint32_t system, attempts;
+    uint32_t system;
     enum operation_kind kind;
     uint64_t key, session, sequence;
     int64_t value, expected, result;
     sim_time began, ended, lifetime; /* `ended` is SIM_NEVER unless it has succeeded */
-    bool is_part, is_conditional, is_refused, is_repeat;
+    bool is_part, is_conditional, is_refused, is_resent, is_repeat;
 };
 
 struct call_log {
@@ -68,7 +68,7 @@ static void on_begin(void *context, uint32_t number, uint32_t system, const stru
     }
 }
 
-static void on_end(void *context, uint32_t number, uint32_t attempts, const struct reply *reply) {
+static void on_end(void *context, uint32_t number, bool is_resent, const struct reply *reply) {
     struct call_log *log = context;
     const uint32_t first = log->firsts[number],
                    end = number + 1 < log->call_count ? log->firsts[number + 1] : log->count;
@@ -78,7 +78,7 @@ static void on_end(void *context, uint32_t number, uint32_t attempts, const stru
     for (uint32_t i = first; i < end; i++) {
         struct access *it = &log->accesses[i];
         const bool has_result = !it->is_part || it->kind != OP_READ || i - first < count;
-        it->attempts = attempts;
+        it->is_resent = is_resent;
         it->is_refused = reply->status == REPLY_FAIL;
         it->ended = reply->status == REPLY_OK && has_result ? world_now(cluster_world(log->cluster)) : SIM_NEVER;
         it->result = !it->is_part ? reply->value : i - first < count ? parts[i - first].value : 0;
@@ -248,8 +248,8 @@ static int compare_messages(const void *one, const void *other) {
     return compare_signed(*(const int64_t *)one, *(const int64_t *)other);
 }
 
-static void find_lost_work(const struct call_log *log, const struct run *run, const bool *is_needed,
-                           struct breach *first) {
+static void find_lost_messages(const struct call_log *log, const struct run *run, const bool *is_needed,
+                               struct breach *first) {
     size_t count;
     int64_t *handled = list_handled(log, run, &count);
     for (const struct access *it = log->accesses; it < log->accesses + log->count; it++) {
@@ -261,12 +261,25 @@ static void find_lost_work(const struct call_log *log, const struct run *run, co
             measures_lacks_message(run->measures, it->system, it->key, 0, it->value)) {
             keep_first(first, (struct breach){BREACH_LOST_MESSAGE, it->system, .acknowledged = it->ended});
         }
-        if (it->kind == OP_ORDER && (it->attempts > 1 || it->is_repeat) &&
-            !claimed_by(run->scenario, it->system, "no-double-orders")) {
-            keep_first(first, (struct breach){BREACH_REPEATED_ORDER, it->system, .acknowledged = it->began});
-        }
     }
     free(handled);
+}
+
+/* At a system that does not remember requests. A write that is repeated can bring an old value back. */
+static bool counts_twice(const struct access *it, bool needs_fresh_reads) {
+    const bool is_again = it->is_resent || (it->is_repeat && (it->session != 0 || it->kind == OP_ORDER));
+    return it->kind == OP_ORDER || it->kind == OP_INCREMENT ? is_again
+                                                            : it->kind == OP_WRITE && is_again && needs_fresh_reads;
+}
+
+static void find_repetition(const struct call_log *log, const struct run *run, const bool *is_needed,
+                            bool needs_fresh_reads, struct breach *first) {
+    for (const struct access *it = log->accesses; it < log->accesses + log->count; it++) {
+        if (is_needed[it->system] && counts_twice(it, needs_fresh_reads) &&
+            !claimed_by(run->scenario, it->system, it->kind == OP_ORDER ? "no-double-orders" : "exactly-once")) {
+            keep_first(first, (struct breach){BREACH_REPEATED_REQUEST, it->system, .acknowledged = it->began});
+        }
+    }
 }
 
 /* ---- All keys ---- */
@@ -275,10 +288,16 @@ static int compare_keys(const struct access *a, const struct access *b) {
     return compare_then(compare_unsigned(a->system, b->system), compare_unsigned(a->key, b->key));
 }
 
+/* A node that works on a request again may write another value for it. */
+static int64_t identifying_value(const struct access *it) {
+    return it->kind == OP_WRITE && it->session != 0 && !it->is_part ? 0 : it->value;
+}
+
 static int compare_identities(const struct access *a, const struct access *b) {
     const int of_call =
         compare_then(compare_unsigned(a->session, b->session), compare_unsigned(a->sequence, b->sequence));
-    const int of_effect = compare_then(compare_unsigned(a->kind, b->kind), compare_signed(a->value, b->value));
+    const int of_effect =
+        compare_then(compare_unsigned(a->kind, b->kind), compare_signed(identifying_value(a), identifying_value(b)));
     return a->kind == OP_ORDER && b->kind == OP_ORDER ? of_effect : compare_then(of_effect, of_call);
 }
 
@@ -298,7 +317,8 @@ static void sort_accesses(struct call_log *log) {
     }
     qsort(log->accesses, log->count, sizeof *log->accesses, by_identity);
     for (struct access *it = log->accesses + 1; it < log->accesses + log->count; it++) {
-        it->is_repeat = compare_keys(it - 1, it) == 0 && compare_identities(it - 1, it) == 0;
+        it->is_repeat = compare_keys(it - 1, it) == 0 && compare_identities(it - 1, it) == 0 &&
+                        (!it[-1].is_refused || it[-1].is_repeat);
     }
     qsort(log->accesses, log->count, sizeof *log->accesses, by_time);
 }
@@ -326,7 +346,10 @@ struct breach call_log_find_breach(struct call_log *log, const struct run *run, 
             find_lost_write(run, &changes, &first);
         }
     }
-    find_lost_work(log, run, is_needed, &first);
+    find_lost_messages(log, run, is_needed, &first);
+    if (first.kind == BREACH_NONE || first.acknowledged > until) { /* a repetition may also be harmless */
+        find_repetition(log, run, is_needed, needs_fresh_reads, &first);
+    }
     free((void *)changes.items);
     free(is_needed);
     return first.acknowledged <= until ? first : (struct breach){};

@@ -1,5 +1,5 @@
 /* Whether the systems that others call have kept what they acknowledged. It goes by the calls and their replies, and by
- * the final data, so it works for any model. It finds only what is certain. */
+ * the final data, so it works for any model. A loss or an old value counts only if it is certain. */
 #ifndef SIM_ANALYSIS_DEPENDENCIES_H
 #define SIM_ANALYSIS_DEPENDENCIES_H
 
@@ -14,10 +14,10 @@ void call_log_free(struct call_log *log);
 struct breach {
     enum breach_kind {
         BREACH_NONE,
-        BREACH_LOST_WRITE,    /* the final data lacks it */
-        BREACH_OLD_VALUE,     /* a reply at `seen` lacks it */
-        BREACH_LOST_MESSAGE,  /* nobody has handled it, and no node holds it */
-        BREACH_REPEATED_ORDER /* a system that does not recognise an order got it again */
+        BREACH_LOST_WRITE,      /* the final data lacks it */
+        BREACH_OLD_VALUE,       /* a reply at `seen` lacks it */
+        BREACH_LOST_MESSAGE,    /* nobody has handled it, and no node holds it */
+        BREACH_REPEATED_REQUEST /* a system got an order or a change again, and does not recognise it */
     } kind;
     uint32_t system;
     sim_time acknowledged, seen;

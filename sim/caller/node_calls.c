@@ -220,7 +220,8 @@ static void on_end(void *context, const struct call *call, const struct reply *r
     const struct node_calls *node_calls = context;
     count(&user_of(call->caller)->counts, call, reply->status);
     if (node_calls->watcher.ended != nullptr) {
-        node_calls->watcher.ended(node_calls->watcher.context, call->index, call->attempts, reply);
+        node_calls->watcher.ended(node_calls->watcher.context, call->index,
+                                  call->attempts > 1 && (call->may_be_done || call->is_hedged), reply);
     }
     struct reply answer = *reply;
     struct request request = call->request;

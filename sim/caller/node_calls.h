@@ -22,7 +22,8 @@ uint32_t node_calls_connections(const struct cluster *cluster, node_id node, uin
 struct node_call_watcher {
     void *context;
     void (*began)(void *context, uint32_t number, uint32_t system, const struct request *request); /* the called one */
-    void (*ended)(void *context, uint32_t number, uint32_t attempts, const struct reply *reply);
+    /* `is_resent`: it was sent again, after an attempt that may have taken effect. */
+    void (*ended)(void *context, uint32_t number, bool is_resent, const struct reply *reply);
 };
 void node_calls_watch(struct cluster *cluster, struct node_call_watcher watcher);
 uint64_t node_calls_late_successes(const struct cluster *cluster); /* calls_late_successes, also of clients */

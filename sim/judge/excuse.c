@@ -3,7 +3,6 @@
 #include "sim/analysis/delays.h"
 #include "sim/analysis/dependencies.h"
 #include "sim/base/memory.h"
-#include "sim/base/sort.h"
 #include "sim/caller/node_calls.h"
 #include "sim/check/progress/progress.h"
 #include "sim/judge/claim_scope.h"
@@ -112,7 +111,7 @@ static struct reason find_breach(const struct accusation *it) {
     static const enum reason_code codes[] = {[BREACH_LOST_WRITE] = REASON_DEPENDENCY_LOSES_WRITE,
                                              [BREACH_OLD_VALUE] = REASON_DEPENDENCY_IS_STALE,
                                              [BREACH_LOST_MESSAGE] = REASON_DEPENDENCY_LOSES_MESSAGE,
-                                             [BREACH_REPEATED_ORDER] = REASON_DEPENDENCY_REPEATS_ORDER};
+                                             [BREACH_REPEATED_REQUEST] = REASON_DEPENDENCY_REPEATS};
     const struct scenario *scenario = it->run->scenario;
     if (!assumption_of_dependencies_is_broken(scenario, it->system)) {
         return (struct reason){};
@@ -134,48 +133,70 @@ static struct reason reason_of_client(const struct run *run, enum reason_code co
     return (struct reason){code, .times = {operation->invoked}, .names = {verdict_client(run->cluster, operation)}};
 }
 
-/* The first time that a consumer gets a message which has been handled before; nullptr: none does. */
-static const struct operation *find_redelivery(const struct history *history) {
-    struct sort_entry *handled = memory_new(2 * (size_t)history->count + 1, sizeof *handled);
-    uint32_t count = 0;
-    uint64_t first = history->count;
-    for (uint32_t i = 0; i < history->count; i++) {
-        if (history->operations[i].kind == OP_HANDLE) {
-            handled[count++] = (struct sort_entry){(uint64_t)history->operations[i].value, i};
+static bool is_named(const struct check_result *violation, const struct operation *sending) {
+    for (const struct verdict_event *it = violation->events; it < violation->events + violation->event_count; it++) {
+        if (it->is_client && it->who == sending->process && it->at == sending->invoked) {
+            return true;
         }
     }
-    sort_entries(handled, handled + count, count);
-    for (uint32_t i = 1; i < count; i++) {
-        first = handled[i].key == handled[i - 1].key && handled[i].what < first ? handled[i].what : first;
+    return false;
+}
+
+/* Why consumers have made two results of this message. */
+static struct reason find_second_delivery(const struct run *run, int64_t message) {
+    const struct history *history = load_judged(run->load);
+    struct reason retry = {};
+    uint32_t handled = 0;
+    for (const struct operation *it = history->operations; it < history->operations + history->count; it++) {
+        const int32_t acknowledges = run->scenario->workloads[it->workload].consumers.acknowledge;
+        if (it->value == message && it->kind == OP_SEND && it->attempts > 1) {
+            retry = reason_of_client(run, REASON_CLIENT_RETRIES, it);
+        }
+        handled += it->value == message && it->kind == OP_HANDLE && acknowledges != ACKNOWLEDGE_WITH_OUTCOME;
+        if (handled > 1) {
+            return reason_of_client(run, REASON_MESSAGE_REDELIVERED, it);
+        }
     }
-    free(handled);
-    return first < history->count ? &history->operations[first] : nullptr;
+    return retry;
+}
+
+/* Most retries do no harm, so only those of the repeated message count. */
+static struct reason find_repetition(const struct accusation *it) {
+    const struct history *history = load_judged(it->run->load);
+    struct reason found = {};
+    for (uint32_t i = 0; i < history->count && found.code == REASON_NONE; i++) {
+        const struct operation *sending = &history->operations[i];
+        if (sending->kind != OP_SEND || !is_named(it->violation, sending)) {
+            continue;
+        }
+        if (sending->attempts > 1) {
+            found = reason_of_client(it->run, REASON_CLIENT_RETRIES, sending);
+        } else if (text_is_same(it->check->name, "exactly-once")) {
+            found = find_second_delivery(it->run, sending->expected);
+        }
+    }
+    return found;
 }
 
 static struct reason find_client_event(const struct accusation *it) {
     const struct run *run = it->run;
     const struct history *history = load_judged(run->load);
-    const bool counts_effects = assumption_forbids_retries(it->check);
     if (!assumption_of_clients_is_broken(run->scenario, it->check)) {
         return (struct reason){};
+    }
+    if (it->violation->kind == VIOLATION_REPEATED && assumption_forbids_retries(it->check)) {
+        return find_repetition(it);
     }
     for (const struct operation *operation = history->operations;
          operation < history->operations + history->count && operation->invoked <= it->violation->at; operation++) {
         const int32_t acknowledges = run->scenario->workloads[operation->workload].consumers.acknowledge;
         const bool has_crashed = (operation->kind == OP_HANDLE && operation->outcome != OUTCOME_OK) ||
                                  (operation->kind == OP_RECEIVE && operation->offset > 0);
-        if (operation->kind == OP_HANDLE && acknowledges == ACKNOWLEDGE_NEVER) {
-            return reason_of_client(run, REASON_CONSUMER_IS_SILENT, operation);
-        }
         if (has_crashed && acknowledges != ACKNOWLEDGE_WITH_OUTCOME) {
             return reason_of_client(run, REASON_CONSUMER_CRASHES, operation);
         }
-        if (counts_effects && operation->attempts > 1 && operation->kind != OP_RECEIVE) {
-            return reason_of_client(run, REASON_CLIENT_RETRIES, operation);
-        }
     }
-    const struct operation *again = text_is_same(it->check->name, "exactly-once") ? find_redelivery(history) : nullptr;
-    return again != nullptr ? reason_of_client(run, REASON_MESSAGE_REDELIVERED, again) : (struct reason){};
+    return (struct reason){};
 }
 
 /* ---- Delays ---- */

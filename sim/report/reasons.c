@@ -47,9 +47,8 @@ static const char *const sentences[REASON_CODES] = {
     [REASON_DEPENDENCY_LOSES_WRITE] = "{name} loses a write that it acknowledged at {exact}",
     [REASON_DEPENDENCY_IS_STALE] = "a reply of {name} at {second_exact} lacks a write that it acknowledged at {exact}",
     [REASON_DEPENDENCY_LOSES_MESSAGE] = "{name} loses a message that it acknowledged at {exact}",
-    [REASON_DEPENDENCY_REPEATS_ORDER] = "{name} gets an order again at {exact}, and does not recognise it",
+    [REASON_DEPENDENCY_REPEATS] = "{name} gets a request again at {exact}, and does not recognise it",
     [REASON_CONSUMER_CRASHES] = "{name} crashes by {exact}, and does not acknowledge in one step with its work",
-    [REASON_CONSUMER_IS_SILENT] = "{name} never acknowledges the message that it gets at {exact}",
     [REASON_MESSAGE_REDELIVERED] =
         "{name} gets a message again at {exact}, and does not acknowledge in one step with its work",
     [REASON_CLIENT_RETRIES] = "{name} retries its request of {exact}",

@@ -66,6 +66,7 @@ static enum rerun_end loses_writes_of_unknown_age(struct planner *, const struct
 #define SHORT_GRACE QUORUM ", 'params': {'w': 1, 'contact': 'drawn', 'anti_entropy': '0s', 'tombstone_grace': '60s'}"
 #define SPREAD ", 'placement': ['virginia', 'ireland', 'tokyo']"
 #define REGIONS "'network': {'regions': ['virginia', 'ireland', 'tokyo']}"
+#define SLOW_NETWORK "'network': {'latency': {'uniform': ['1ms', '90ms']}}"
 #define UNEVEN_DELAYS "'network': {'latency': {'uniform': ['1ms', '9ms']}}"
 #define TEXTBOOK "'defaults': 'textbook'"
 
@@ -118,9 +119,6 @@ static const struct example examples[] = {
     {REASON_BEYOND_CLAIMED_STEPS, VERDICT_INCONCLUSIVE, .script = LED "write 1\nsettle\nread 1\nsettle\nwipe 2"},
     {REASON_FAULTS_AT_END, VERDICT_INCONCLUSIVE, .faults = "{'at': '4s', 'pause': 'leader'}", .seconds = 5},
     {REASON_CLIENTS_AT_END, VERDICT_INCONCLUSIVE, .more = TEXTBOOK, .seconds = 5},
-    {REASON_FAILS_MAYBE_BY_OVERLOAD, VERDICT_INCONCLUSIVE, .system = "'model': 'station'",
-     .load = "'kind': 'requests', 'arrivals': {'poisson': '20000/s'}, 'deadline': '17ms'",
-     .options.keep = KEEP_ONLY_METRICS, .needs_extensions = true, .more = TEXTBOOK ", 'network': {'loss': 0.01}"},
 
     /* Claims that rest on a broken assumption */
     {REASON_CLOCK_DRIFTS, VERDICT_INCONCLUSIVE, .file = "cures/paxos-lease-drift.json"},
@@ -129,13 +127,48 @@ static const struct example examples[] = {
     {REASON_CLOCKS_DIFFER_AFTER, VERDICT_INCONCLUSIVE, .system = SHORT_GRACE, .load = DELETIONS,
      .faults = "{'at': '1s', 'clock-jump': {'of': 'store/2', 'by': '66s'}}", .more = TEXTBOOK, .seconds = 25},
     {REASON_DISKS_LIE, VERDICT_INCONCLUSIVE, .file = "cases/innocent-clock.json"},
-    {REASON_UNSAFE_DEPENDENCY, VERDICT_INCONCLUSIVE, .file = "cases/timelines-lost.json"},
-    {REASON_UNSAFE_CLIENTS, VERDICT_INCONCLUSIVE, .system = "'model': 'log', 'nodes': 3",
+    {REASON_DEPENDENCY_LOSES_WRITE, VERDICT_INCONCLUSIVE, .file = "cases/timelines-lost.json"},
+    {REASON_DEPENDENCY_IS_STALE, VERDICT_INCONCLUSIVE, .needs_extensions = true,
+     .whole = "{'duration': '8s', 'network': {'latency': {'mixture': [[0.9, '1ms'], [0.1, '100ms']]}}, 'systems': "
+              "{'app': {'model': 'cache', 'nodes': 1, 'params': {'ttl': '100ms'}, 'uses': {'store': {'system': 'db', "
+              "'route': 'random'}}}, 'db': {'model': 'leader', 'nodes': 3, 'params': {'replication': 'async', 'reads': "
+              "'any'}}}, 'workload': {'target': 'app', " USUAL_LOAD "}}"},
+    {REASON_DEPENDENCY_LOSES_MESSAGE, VERDICT_INCONCLUSIVE, .needs_extensions = true,
+     .whole = "{'duration': '20s', 'systems': {'shop': {'model': 'outbox', 'uses': {'orders': 'db', 'events': 'queue', "
+              "'shipments': 'db'}, 'params': {'publish': 'polled'}}, 'db': {" RAFT
+              "}, 'queue': {'model': 'queue', 'nodes': 1, 'params': {'full': 'drop', 'length': 1}}}, 'workload': "
+              "{'kind': 'payments', 'target': 'shop', 'until': '5s', 'arrivals': {'poisson': '200/s'}}}"},
+    {REASON_DEPENDENCY_REPEATS, VERDICT_INCONCLUSIVE, .needs_extensions = true,
+     .whole =
+         "{'duration': '8s', " SLOW_NETWORK ", 'systems': {'app': {'model': 'lock', 'nodes': 3, 'uses': {'resource': "
+                                            "'files', 'locks': 'db'}, 'params': {'fencing': 'all'}}, 'db': {" RAFT
+         "}, 'files': {'model': 'memory'}}, 'workload': {'kind': 'lock', 'target': 'app'}}"},
+    {REASON_EXCUSE_UNKNOWN, VERDICT_INCONCLUSIVE, .file = "cases/timelines-lost.json", .planner = has_no_budget},
+    {REASON_CONSUMER_CRASHES, VERDICT_INCONCLUSIVE, .system = "'model': 'queue'",
+     .load = "'kind': 'queue', 'acknowledge': 'before_work', 'work': '10ms', 'time_to_crash': '1s', 'until': '6s'"},
+    {REASON_MESSAGE_REDELIVERED, VERDICT_INCONCLUSIVE,
+     .whole = "{'duration': '40s', 'systems': {'log': {'model': 'log', 'nodes': 3, 'params': {'topics': 2}}}, "
+              "'workloads': {'a': {'kind': 'log', 'until': '20s', 'consumers': 2, 'outcome_topic': 2, 'work': '11s', "
+              "'arrivals': {'poisson': '2/s'}}, 'b': {'kind': 'log', 'topic': 2, 'clients': 0}}}"},
+    {REASON_CLIENT_RETRIES, VERDICT_INCONCLUSIVE, .system = "'model': 'log', 'nodes': 3",
      .load = "'kind': 'queue', 'arrivals': {'poisson': '50/s'}, 'retries': {'attempts': 3, 'timeout': '100ms'}",
      .faults = "{'at': '2s', 'for': '1s', 'pause': 'all'}"},
     {REASON_NODES_HALTED, VERDICT_INCONCLUSIVE, .faults = "{'at': '2s', 'for': '1s', 'full-disk': 'all'}",
      .seconds = 20},
-    {REASON_OVERLOAD, VERDICT_INCONCLUSIVE, .load = USUAL_LOAD ", 'deadline': '1us'"},
+    {REASON_OVERLOAD, VERDICT_INCONCLUSIVE, .file = "cures/raft-slow-port.json"},
+    {REASON_SLOW_MESSAGE, VERDICT_INCONCLUSIVE, .load = PATIENT_LOAD, .seconds = 30,
+     .more = "'network': {'latency': {'mixture': [[0.9, '1ms'], [0.1, '2s']]}}"},
+    {REASON_SLOW_SYNC, VERDICT_INCONCLUSIVE, .file = "cures/etcd-slow-disk.json"},
+    {REASON_SLOW_SERVICE, VERDICT_INCONCLUSIVE, .seconds = 30,
+     .system = RAFT ", 'cores': 1, 'service': {'default': {'mixture': [[0.998, '0.01ms'], [0.002, '2s']]}}"},
+    {REASON_MESSAGES_LOST, VERDICT_INCONCLUSIVE, .load = PATIENT_LOAD, .more = TEXTBOOK ", 'network': {'loss': 0.4}",
+     .seconds = 30},
+    {REASON_REPLIES_LATE, VERDICT_INCONCLUSIVE, .options.keep = KEEP_ONLY_METRICS, .needs_extensions = true,
+     .whole = "{'duration': '12s', " TEXTBOOK ", " UNEVEN_DELAYS
+              ", 'systems': {'app': {'model': 'station', 'uses': {'next': {'system': 'db', 'deadline': '15ms'}}}, "
+              "'db': {'model': 'station'}}, 'workload': {'kind': 'requests', 'target': 'app', 'arrivals': {'poisson': "
+              "'20000/s'}}}"},
+    {REASON_FAILS_FROM_START, VERDICT_INCONCLUSIVE, .load = USUAL_LOAD ", 'deadline': '1us'"},
     {REASON_SLOW_ROUND_TRIP, VERDICT_INCONCLUSIVE,
      .system = "'model': 'zab', 'nodes': 3, 'placement': ['near', 'near', 'far']",
      .load = USUAL_LOAD ", 'clients': {'near': 5}, 'until': '6s'",
@@ -162,6 +195,9 @@ static const struct example examples[] = {
     {REASON_LOSS_UNDERCOUNTED, VERDICT_INCONCLUSIVE, .system = QUORUM ", 'disk': {'when': 'never'}",
      .faults = "{'at': '4s', 'for': '1s', 'crash': 'all'}", .more = TEXTBOOK, .seconds = 20,
      .expect = AT_MOST("write.lost", "0")},
+    {REASON_LOSS_NOT_REPEATED, VERDICT_INCONCLUSIVE, .system = QUORUM ", 'disk': {'when': 'never'}",
+     .faults = "{'at': '4s', 'for': '1s', 'crash': 'all'}", .more = TEXTBOOK, .seconds = 20,
+     .expect = AT_MOST("write.lost", "0"), .planner = has_no_budget},
     {REASON_UNFINISHED_BREAKS_LIMIT, VERDICT_VIOLATED, .load = PATIENT_LOAD, .faults = PAUSE_ALL,
      .expect = AT_MOST("write.latency.p90", "'1s'"), .more = TEXTBOOK},
     {REASON_UNFINISHED_MAY_BREAK_LIMIT, VERDICT_INCONCLUSIVE, .load = PATIENT_LOAD, .faults = PAUSE_ALL,
@@ -187,9 +223,9 @@ static const struct example examples[] = {
     {REASON_SOME_REQUESTS_FAIL, VERDICT_INCONCLUSIVE, .system = QUORUM,
      .load = USUAL_LOAD ", 'route': 'random', 'deadline': '100ms'", .faults = "{'at': '2s', 'crash': 'store/1'}",
      .expect = AT_LEAST("availability", "0.95"), .more = TEXTBOOK},
-    {REASON_GAP_TURNS_VALUE, VERDICT_INCONCLUSIVE, .system = "'like': 'cockroachdb'",
-     .faults = "{'at': '4s', 'pause': 'leader'}", .expect = AT_MOST("outage.longest", "'8s'"), .seconds = 30},
-    {REASON_GAP_TURNS_VERDICT, VERDICT_INCONCLUSIVE, .system = "'like': 'redis-sentinel'",
+    {REASON_GAP, VERDICT_INCONCLUSIVE, .system = "'like': 'cockroachdb'", .faults = "{'at': '4s', 'pause': 'leader'}",
+     .expect = AT_MOST("outage.longest", "'8s'"), .seconds = 30},
+    {REASON_GAP, VERDICT_INCONCLUSIVE, .system = "'like': 'redis-sentinel'",
      .faults = "{'at': '4s', 'for': '100ms', 'crash': 'leader'}", .expect = CHECK("no-lost-writes")},
 
     /* Limits on a loss */
@@ -238,6 +274,8 @@ static const struct example examples[] = {
      .is_stopped = true},
     {REASON_OUTLIVES_PRODUCT, VERDICT_INCONCLUSIVE, .system = "'like': 'postgresql'",
      .faults = "{'at': '4s', 'for': '100ms', 'lose-disk': 'leader'}"},
+    {REASON_SETTING_DROPPED, VERDICT_INCONCLUSIVE, .system = QUORUM ", 'params': {'versions': 'last_write'}",
+     .load = "'kind': 'set'"},
     {REASON_STEPS_UNJUDGED, VERDICT_INCONCLUSIVE, .script = "steps 1\nmodel quorum\nparam r=1\nwrite 1\nsettle"},
     {REASON_SILENT_WORKLOAD, VERDICT_INCONCLUSIVE, .load = "'kind': 'kv', 'arrivals': {'poisson': '0.0001/s'}"},
     {REASON_NO_SUCCESS, VERDICT_INCONCLUSIVE, .faults = "{'at': '0s', 'crash': 'all'}", .seconds = 5},

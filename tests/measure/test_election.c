@@ -17,7 +17,7 @@ static const node_id node_0[] = {0};
 static void expect_with(const struct tenure *tenures, uint32_t tenure_count, const struct fault_occurrence *occurrences,
                         uint32_t occurrence_count, sim_time lost, sim_time time) {
     struct measures_config config = {.faults = faults, .fault_count = 2};
-    struct evidence evidence = {NULL, &config, occurrences, occurrence_count, 1000, NULL, NULL, NULL};
+    struct evidence evidence = {NULL, &config, occurrences, occurrence_count, 1000, 1000, NULL, NULL, NULL};
     uint32_t count;
     struct succession *successions = elections_measure(&evidence, tenures, tenure_count, &count);
     ck_assert_uint_eq(count, time >= 0 ? 1 : 0);
@@ -50,7 +50,7 @@ START_TEST(the_next_leader_counts_from_its_votes_and_before_it_works) {
     const struct tenure tenures[] = {T(0, 1, 100, 300, true, 110, 290), T(1, 2, 400, 420, true, SIM_NEVER, SIM_NEVER),
                                      T(2, 3, 600, 1000, false, 611, 900)};
     struct measures_config config = {.faults = faults, .fault_count = 2};
-    struct evidence evidence = {NULL, &config, NULL, 0, 1000, NULL, NULL, NULL};
+    struct evidence evidence = {NULL, &config, NULL, 0, 1000, 1000, NULL, NULL, NULL};
     uint32_t count;
     struct succession *successions = elections_measure(&evidence, tenures, 3, &count);
     ck_assert_uint_eq(count, 1);

@@ -334,6 +334,11 @@ struct check_result delivery_check_places(const struct cluster *cluster, const s
                         history->operations[place->receipt].completed);
         verdict_name_reply(&result, &history->operations[before->receipt]);
         verdict_name_reply(&result, &history->operations[place->receipt]);
+        for (uint32_t k = 0; promise == PLACES_DIFFER && k < history->count; k++) {
+            if (history->operations[k].kind == OP_SEND && history->operations[k].value == place->message) {
+                verdict_name_sending(&result, &history->operations[k]);
+            }
+        }
         tell_places(before, place, promise, &result);
     }
     free(places);
