@@ -104,10 +104,9 @@ static const struct example examples[] = {
     {REASON_MAY_HIDE_LOSS, VERDICT_INCONCLUSIVE, .system = QUORUM ", 'disk': {'when': 'never'}",
      .faults = "{'at': '4s', 'for': '1s', 'crash': 'all'}", .more = TEXTBOOK, .seconds = 20,
      .expect = CHECK("no-lost-writes"), .planner = loses_unnamed_writes},
-    {REASON_NOT_REPEATED, VERDICT_INCONCLUSIVE, .system = "'model': 'station'",
-     .load = "'kind': 'requests', 'arrivals': {'poisson': '20000/s'}, 'deadline': '17ms'",
-     .options.keep = KEEP_ONLY_METRICS, .needs_extensions = true, .more = TEXTBOOK ", " UNEVEN_DELAYS,
-     .planner = has_no_budget},
+    {REASON_NOT_REPEATED, VERDICT_INCONCLUSIVE, .system = "'model': 'station', 'params': {'fails': 0.01}",
+     .load = "'kind': 'requests', 'arrivals': {'poisson': '20000/s'}", .options.keep = KEEP_ONLY_METRICS,
+     .needs_extensions = true, .more = TEXTBOOK, .planner = has_no_budget},
     {REASON_PRODUCT_IS_SAFER, VERDICT_INCONCLUSIVE, .system = "'like': 'postgresql'",
      .faults = "{'at': '4s', 'for': '100ms', 'lose-disk': 'leader'}", .expect = CHECK("linearizable")},
 
@@ -139,17 +138,18 @@ static const struct example examples[] = {
               "}, 'queue': {'model': 'queue', 'nodes': 1, 'params': {'full': 'drop', 'length': 1}}}, 'workload': "
               "{'kind': 'payments', 'target': 'shop', 'until': '5s', 'arrivals': {'poisson': '200/s'}}}"},
     {REASON_DEPENDENCY_REPEATS, VERDICT_INCONCLUSIVE, .needs_extensions = true,
-     .whole =
-         "{'duration': '8s', " SLOW_NETWORK ", 'systems': {'app': {'model': 'lock', 'nodes': 3, 'uses': {'resource': "
-                                            "'files', 'locks': 'db'}, 'params': {'fencing': 'all'}}, 'db': {" RAFT
-         "}, 'files': {'model': 'memory'}}, 'workload': {'kind': 'lock', 'target': 'app'}}"},
+     .whole = "{'duration': '8s', " SLOW_NETWORK
+              ", 'systems': {'app': {'model': 'lock', 'nodes': 3, 'uses': {'resource': 'files', 'locks': 'db'}, "
+              "'params': {'fencing': 'all'}}, 'db': {'model': 'memory', 'params': {'remember': true}}, 'files': "
+              "{'model': 'memory'}}, 'workload': {'kind': 'lock', 'target': 'app'}}"},
     {REASON_EXCUSE_UNKNOWN, VERDICT_INCONCLUSIVE, .file = "cases/timelines-lost.json", .planner = has_no_budget},
     {REASON_CONSUMER_CRASHES, VERDICT_INCONCLUSIVE, .system = "'model': 'queue'",
      .load = "'kind': 'queue', 'acknowledge': 'before_work', 'work': '10ms', 'time_to_crash': '1s', 'until': '6s'"},
     {REASON_MESSAGE_REDELIVERED, VERDICT_INCONCLUSIVE,
      .whole = "{'duration': '40s', 'systems': {'log': {'model': 'log', 'nodes': 3, 'params': {'topics': 2}}}, "
-              "'workloads': {'a': {'kind': 'log', 'until': '20s', 'consumers': 2, 'outcome_topic': 2, 'work': '11s', "
-              "'arrivals': {'poisson': '2/s'}}, 'b': {'kind': 'log', 'topic': 2, 'clients': 0}}}"},
+              "'workloads': {'a': {'kind': 'log', 'until': '20s', 'consumers': 2, 'outcome_topic': 2, 'work': '10ms', "
+              "'acknowledge': 'never'}, 'b': {'kind': 'log', 'topic': 2, 'clients': 0}}, 'faults': [{'at': '2s', "
+              "'for': '15s', 'pause': 'all'}]}"},
     {REASON_CLIENT_RETRIES, VERDICT_INCONCLUSIVE, .system = "'model': 'log', 'nodes': 3",
      .load = "'kind': 'queue', 'arrivals': {'poisson': '50/s'}, 'retries': {'attempts': 3, 'timeout': '100ms'}",
      .faults = "{'at': '2s', 'for': '1s', 'pause': 'all'}"},
