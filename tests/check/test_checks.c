@@ -13,6 +13,18 @@
 
 #include "tests/support/check_main.h"
 
+START_TEST(implications_are_followed_to_their_end_and_not_back) {
+    ck_assert(check_implies(check_find("linearizable"), "read-your-writes"));
+    ck_assert(check_implies(check_find("linearizable"), "causal"));
+    ck_assert(!check_implies(check_find("sequential"), "read-your-writes")); /* "older" means real time there */
+    for (const struct check *one = checks; one->name != nullptr; one++) {
+        for (const struct check *other = checks; other < one; other++) {
+            ck_assert(!check_implies(one, other->name) || !check_implies(other, one->name));
+        }
+    }
+}
+END_TEST
+
 START_TEST(every_row_is_whole) {
     for (const struct check *check = checks; check->name != NULL; check++) {
         ck_assert_msg(check->judge != NULL || check->about != CHECK_ABOUT_NOTHING, "%s cannot be judged", check->name);
@@ -220,6 +232,19 @@ static void transact(uint32_t client, int at, const struct operation_part *asked
 }
 
 #ifndef CORE_ALONE
+START_TEST(levels_of_isolation_imply_what_they_include) {
+    for (enum judge_level one = 0; one < LEVEL_COUNT; one++) {
+        const struct check *check = check_find(judge_level_names[one]);
+        for (enum judge_level other = 0; check != nullptr && other < LEVEL_COUNT; other++) {
+            const char *name = judge_level_names[other];
+            ck_assert_msg(check_find(name) == nullptr || check_implies(check, name) == level_includes(one, other),
+                          "%s, %s", check->name, name);
+        }
+    }
+    ck_assert(!check_implies(check_find("strict-serializable"), "linearizable"));
+}
+END_TEST
+
 START_TEST(isolation_explains_one_anomaly_and_names_the_others) {
     open_cluster(1);
     lab_start(&lab, 1);
@@ -272,6 +297,7 @@ static Suite *make_suite(void) {
     TCase *tests = tcase_create("checks");
     tcase_add_test(tests, every_row_is_whole);
     tcase_add_test(tests, names_are_unique);
+    tcase_add_test(tests, implications_are_followed_to_their_end_and_not_back);
     tcase_add_test(tests, rows_that_are_listed_in_turn_go_together);
     tcase_add_test(tests, every_variant_has_a_row);
     tcase_add_test(tests, progress_names_the_stuck_part);
@@ -279,6 +305,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, leaders_are_judged_while_a_majority_is_well);
     tcase_add_test(tests, leaders_that_keep_changing_while_a_majority_is_well);
 #ifndef CORE_ALONE
+    tcase_add_test(tests, levels_of_isolation_imply_what_they_include);
     tcase_add_test(tests, isolation_explains_one_anomaly_and_names_the_others);
     tcase_add_test(tests, a_write_skew_names_both_transactions_and_both_keys);
 #endif

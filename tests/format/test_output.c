@@ -4,11 +4,14 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <sched.h>
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "tests/support/check_main.h"
@@ -95,6 +98,28 @@ START_TEST(files_are_written_into_folders_that_are_made) {
     ck_assert_int_eq(count_entries(within("a/b/c")), 2);
     ck_assert(write_two(within("a/b/c"))); /* again, over the existing files */
     ck_assert_int_eq(count_entries(within("a/b/c")), 2);
+}
+END_TEST
+
+START_TEST(a_second_writer_waits_until_the_first_has_replaced_all_files) {
+    const int first = open(folder, O_RDONLY | O_DIRECTORY);
+    ck_assert_int_eq(flock(first, LOCK_EX), 0);
+    const pid_t second = fork();
+    if (second == 0) {
+        close(first);
+        _exit(write_two(folder) ? 0 : 1);
+    }
+    while (count_entries(folder) < 2) { /* its temporary files */
+        sched_yield();
+    }
+    usleep(20000);
+    ck_assert_int_ne(access(within("one"), F_OK), 0);
+    close(first);
+    int status;
+    ck_assert_int_eq(waitpid(second, &status, 0), second);
+    ck_assert_int_eq(status, 0);
+    assert_content(within("one"), "first");
+    assert_content(within("two"), "second");
 }
 END_TEST
 
@@ -224,6 +249,7 @@ static Suite *make_suite(void) {
     TCase *tests = tcase_create("output");
     tcase_add_checked_fixture(tests, set_up, tear_down);
     tcase_add_test(tests, files_are_written_into_folders_that_are_made);
+    tcase_add_test(tests, a_second_writer_waits_until_the_first_has_replaced_all_files);
     tcase_add_test(tests, an_empty_file_is_a_file);
     tcase_add_test(tests, a_file_in_the_way_is_told);
     tcase_add_test(tests, places_where_nothing_can_be_written_are_known_before);

@@ -76,6 +76,11 @@ static const struct {
      {0, 2000}},
     {"id,timestamp,path\n7,0.25,/a\n8,1.5,\"/b\"\n", {250, 1500}},
     {"time\n0.25\n1.5\n", {250, 1500}},
+    /* As spreadsheets save them. */
+    {"Requests of May\n\ntime,path\n0.25,/a\n1.5,/b\n", {250, 1500}},
+    {"sep=;\ntime;path\n0.25;/a,b\n1.5;/b\n", {250, 1500}},
+    {"time,path\n5/12/2025 11:59:59 PM,/a\n5/13/2025 12:00:01 AM,/b\n", {0, 2000}},
+    {"time,path\n31.05.2025 23:59:59,/a\n01.06.2025 00:00:02,/b\n", {0, 3000}},
 };
 
 START_TEST(arrivals_are_read_as_people_have_them) {
@@ -100,6 +105,8 @@ static const char *const bad_traces[][2] = {
     {"10/Oct/2000:13:55\n", "is not an arrival time"},
     {"[10/Oct/2000:13:55\n", "is not an arrival time"},
     {"2024-13-01T00:00:00Z\n", "is not an arrival time"},
+    {"time,path\n5/6/2025 10:00:00,/a\n5/6/2025 10:00:01,/b\n", "data:2:1: \"5/6/2025 10:00:00\" may have the day or"},
+    {"time,path\n0.5,/a\nTotal,1\n", "data:3:1: this is a row of totals"},
     {"", "data:1:1: found no arrival"},
 };
 
