@@ -261,7 +261,9 @@ void cluster_change(struct cluster *cluster, const struct cluster_config *config
 }
 
 void cluster_redraw(struct cluster *cluster) {
-    faults_redraw(cluster);
+    if (!cluster->are_faults_cancelled) {
+        faults_redraw(cluster);
+    }
     net_redraw(cluster);
 }
 

@@ -61,7 +61,7 @@ static const char *const sentences[REASON_CODES] = {
     [REASON_MESSAGES_LOST] = "the network or a full queue drops {count} {message|messages}",
     [REASON_FAILS_FROM_START] = "{share} of the requests fail from the start, without a fault",
     [REASON_SLOW_ROUND_TRIP] = "a round trip outlasts the election timeout",
-    [REASON_NEEDS_MORE_TIME] = "it is not in a run that goes on for another {time}",
+    [REASON_NEEDS_MORE_TIME] = "it holds if the run goes on for another {time}",
     [REASON_EXCUSE_UNKNOWN] = "violated, but the run could not be repeated to see whether it broke an assumption; add "
                               "the check to \"expect\"",
     [REASON_NO_SAMPLES] = "it has no samples",

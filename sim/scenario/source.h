@@ -24,7 +24,6 @@ struct source {
     uint32_t renamed_count, renamed_capacity;
     cJSON *tree;                /* the merged tree, without "extends"; source_apply_let also removes "let" */
     bool is_from_file;          /* false: the caller gave the text */
-    bool is_stored;             /* Spacelike has written one of its files, or that states a "version" */
     cJSON *designs;             /* the "designs", once designs_choose has taken them out of the tree; NULL: none */
     uint32_t design;            /* index of the chosen one */
     struct script_file *script; /* the lines of a file NAME.steps; NULL: the text is JSON */

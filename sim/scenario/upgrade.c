@@ -144,7 +144,6 @@ void upgrade_file(struct source *source, cJSON *tree, const char *path) {
     }
     const bool is_written =
         json_get(tree, "revision") != NULL || has_checksum(tree) || text_is_same(name, "run.scenario");
-    source->is_stored |= is_written || version != nullptr || json_get(tree, "results") != nullptr;
     if (is_written && !chooses_defaults(tree)) {
         upgrade_inner_scenario(tree);
     }

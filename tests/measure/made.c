@@ -9,8 +9,10 @@ void made_begin(struct made *made, int64_t warmup_ms, int64_t ended_ms) {
                                             .workload_count = 1,
                                             .warmup = warmup_ms * SIM_MILLISECOND,
                                             .duration = ended_ms * SIM_MILLISECOND};
-    made->evidence =
-        (struct evidence){.history = &made->history, .config = &made->config, .ended = ended_ms * SIM_MILLISECOND};
+    made->evidence = (struct evidence){.history = &made->history,
+                                       .config = &made->config,
+                                       .ended = made->config.duration,
+                                       .inspected = made->config.duration};
     made->interval = (struct interval){made->config.warmup, made->evidence.ended};
     made->all = (struct window){"all", &made->interval, 1};
 }

@@ -121,6 +121,7 @@ void fault_schedule_end(struct cluster *cluster, struct active_fault *active, ui
 
 void cluster_cancel_faults(struct cluster *cluster) {
     assert(cluster->active_count == 0 && cluster->waiting_faults == 0);
+    cluster->are_faults_cancelled = true;
     for (uint32_t i = 0; i < cluster->config->fault_count; i++) {
         cluster->fault_states[i].redraws++; /* so its scheduled start is ignored */
     }

@@ -95,7 +95,7 @@ static struct phrase limit_words(const struct scenario *scenario, const struct s
         const struct phrase reason = phrase_of("requests to %s fail if it is lost, because clients reach no other node",
                                                names_target(scenario, limit->fatal_nodes[0]).text);
         return survived.text[0] == '\0' ? phrase_of("nothing (%s)", reason.text)
-                                        : phrase_of("%s together with its clients; but %s", survived.text, reason.text);
+                                        : phrase_of("%s with the clients there; but %s", survived.text, reason.text);
     }
     if (survived.text[0] == '\0') {
         return phrase_of("nothing (service stops if %s is lost)", fatal.text);

@@ -18,13 +18,14 @@ static struct fair_places regions_of_nodes(const struct network_config *network,
     return regions;
 }
 
-/* Depends on: the number of clients, and the stated places of their target. */
-void fair_spread_clients(const struct reader *reader) {
+/* Depends on: the number of clients, and the places of their target. */
+bool fair_spread_clients(const struct reader *reader, const cJSON *system, const cJSON *planned) {
+    bool has_spread = false;
     const struct network_config *network = &reader->scenario->network;
     const cJSON *root = reader->source->tree;
     for (cJSON *load = designs_next_workload(root, NULL); load != NULL; load = designs_next_workload(root, load)) {
-        const cJSON *stated = json_get(load, "clients");
-        const struct fair_places regions = regions_of_nodes(network, designs_target_of(root, load));
+        const cJSON *stated = json_get(load, "clients"), *target = designs_target_of(root, load);
+        const struct fair_places regions = regions_of_nodes(network, target == system ? planned : target);
         const uint32_t count = stated != NULL ? fair_count_of(stated) : regions.count;
         if (!cJSON_IsObject(load) || regions.count < 2 || count == 0 ||
             (stated != NULL && stated->valuedouble != count)) {
@@ -41,5 +42,7 @@ void fair_spread_clients(const struct reader *reader) {
         } else {
             cJSON_AddItemToObject(load, "clients", clients);
         }
+        has_spread = true;
     }
+    return has_spread;
 }

@@ -143,6 +143,13 @@ static void fill_system(struct reader *reader, cJSON *system, bool fills_any, st
     if (facts.traits.model != NULL && (fills_any || facts.users.home_count > 0)) {
         facts.timeout_of_work = fair_timeout_of_work(reader);
         struct fair_plan plan = decide_system(&facts);
+        if (!reader->is_untimed &&
+            fair_spread_clients(reader, system, plan.system)) { /* their regions change the plan */
+            fair_free_plan(&plan);
+            cJSON_Delete(facts.whole);
+            fill_system(reader, system, fills_any, filling);
+            return;
+        }
         decide_rest(&facts, &plan);
         fair_aim_at_stand_in(&facts, &plan);
         write_plan(reader, system, &plan);
@@ -167,7 +174,7 @@ struct fair_filling fair_defaults_fill(struct reader *reader) {
     }
     struct fair_filling filling = {.repairs = fair_find_open_repairs(reader)};
     if (!reader->is_untimed) {
-        fair_spread_clients(reader);
+        fair_spread_clients(reader, nullptr, nullptr);
     }
     if (has_designs || scenario->defaults.fills_systems) {
         for (cJSON *system = systems->child; system != NULL; system = system->next) {
@@ -176,9 +183,6 @@ struct fair_filling fair_defaults_fill(struct reader *reader) {
             }
         }
         write_warmup(reader);
-        if (!reader->is_untimed) { /* nodes may have got their places only now */
-            fair_spread_clients(reader);
-        }
     }
     return filling;
 }

@@ -92,7 +92,8 @@ void fair_warn_of_missing_traits(const struct fair_facts *facts, const struct fa
 
 /* The least timeout that suits the stated times of work and of syncs, in all systems. */
 sim_time fair_timeout_of_work(struct reader *reader);
-void fair_spread_clients(const struct reader *reader); /* changes the workloads in the tree */
+/* Whether it has changed a workload in the tree. `system` will get the places of `planned`; both may be nullptr. */
+bool fair_spread_clients(const struct reader *reader, const cJSON *system, const cJSON *planned);
 struct open_repair *fair_find_open_repairs(const struct reader *reader);
 
 /* ---- quorums.c, clients.c and stand_in.c ---- */

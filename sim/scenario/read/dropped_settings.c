@@ -8,17 +8,18 @@
 #include "sim/scenario/product/translations.h"
 #include "sim/scenario/read/warnings.h"
 
-static bool is_new(const struct reader *reader, const cJSON *item) {
+/* Scenarios state no version, so any file may be from an earlier release. */
+static bool is_option(const struct reader *reader, const cJSON *item) {
     const struct source *source = reader->source;
-    const bool is_option = source->problems.files[json_place_of(&source->places, item).file].is_option;
-    return source->is_from_file && source->script == nullptr && (!source->is_stored || is_option);
+    return source->is_from_file && source->problems.files[json_place_of(&source->places, item).file].is_option;
 }
 
 static void drop(struct reader *reader, const cJSON *item, const char *name, const char *problem) {
     const struct json_place place = json_place_of(&reader->source->places, item);
-    if (is_new(reader, item)) {
+    if (is_option(reader, item)) {
         problems_add(&reader->source->problems, place.file, place.line, place.column, "%s", problem);
     } else if (reader->scenario->dropped == nullptr) {
+        warn_of_no_effect(reader, item, "%s", problem);
         reader->scenario->dropped = arena_text(reader->arena, name);
     }
 }
@@ -41,6 +42,10 @@ static void check_operation(struct reader *reader, const cJSON *load, const stru
 
 static void check_operations(struct reader *reader, const cJSON *load, const struct workload_config *workload,
                              const struct system_config *system, const struct model_trait *lack) {
+    if (workload_kinds[workload->kind].family == FAMILY_TRANSACTIONS) { /* its mix is that of their parts */
+        check_operation(reader, load, system, lack, operation_name(OP_TRANSACTION), 1);
+        return;
+    }
     for (enum operation_kind kind = 0; kind < OPERATION_COUNT; kind++) {
         double share = workload->mix[kind] - (kind == OP_WRITE ? workload->deletions : 0);
         share += kind == OP_CAS ? (double)workload->read_modify_write - workload->insertions - workload->renewals : 0;
@@ -75,7 +80,7 @@ static void check_sets(struct reader *reader, const struct system_config *system
     const cJSON *given = json_get(json_get(item, "params"), parameter);
     const char *word = find_product_word(reader, system->name, parameter);
     const bool is_own = given != nullptr && (json_get(item, "like") == nullptr ||
-                                             (is_new(reader, given) && !warn_is_inherited(reader, item, given)));
+                                             (is_option(reader, given) && !warn_is_inherited(reader, item, given)));
     if (word != nullptr || is_own) {
         word = word != nullptr ? word : parameter;
         drop(reader, given != nullptr ? given : item, word,

@@ -4,7 +4,7 @@
 
 #include "sim/scenario/read/reader.h"
 
-/* Refuses them in a file that a person has written. Any other scenario opens, and gets `dropped`. */
+/* Refuses them in an option. A file opens with a warning, and its scenario gets `dropped`. */
 void dropped_settings_find(struct reader *reader);
 
 #endif

@@ -21,7 +21,7 @@ await appears(page, '#guess-note', 'Expected');
 await page.fill('#guessed', '2s');
 await page.press('#guessed', 'Enter');
 await page.waitForSelector('#compared');
-expect('a question about time takes its guess as a time', await page.textContent('#compared'), /You guessed 2 s\. It is \d+ ms\. Your guess is \d+ times too high/);
+expect('a question about time takes its guess as a time', await page.textContent('#compared'), /You guessed 2 s\. It is \d+ ms\. Your guess is [\d.]+ times too high/);
 expect('then the written answer is shown', await page.isVisible('#answer') && await page.textContent('#answer'), /election timeout/);
 
 /* ---- Sliders ---- */

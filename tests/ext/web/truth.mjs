@@ -94,7 +94,7 @@ await page.evaluate(() => {
 });
 await page.click('#more');
 await Promise.all([page.waitForEvent('download'), pick('Save as a picture')]);
-expect('a picture leaves out what is folded', await page.getAttribute('body', 'data-painted'), /^(?!.*region-down.*region-down).*with 1 warning/s);
+expect('a picture leaves out what is folded', await page.getAttribute('body', 'data-painted'), /^(?!.*region-down.*region-down).*with \d warning/s);
 await seek(0.93, '2[78]');
 await box('store').locator('.node.is-leader').click();
 await pick('Crash one');

@@ -114,7 +114,8 @@ def in_words(label):
 
 
 def check_terminal(run, label, text):
-    slowest = re.findall(rf"^  (read|write|load|post) +(?:{TIME}|-) +(?:{TIME}|-)$", text.partition("in the whole run")[2], re.M)
+    cell = rf"(?:{TIME}|-|\S+% fail|at least [\d.]+ [mu]?s|[\d.]+ [mu]?s to [\d.]+ [mu]?s)"
+    slowest = re.findall(rf"^  (read|write|load|post) +{cell} +{cell}$", text.partition("in the whole run")[2], re.M)
     if not slowest:
         yield "terminal: the slowest requests are missing"
     for kind, _, longest in slowest:
