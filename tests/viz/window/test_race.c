@@ -488,7 +488,7 @@ END_TEST
 START_TEST(the_clock_rests_after_a_handover_and_a_request_does_not_hide_it) {
     struct user *user = open_race(usual_scenario);
     press(user, "Type seed");
-    user_type(user, getenv("SEED"));
+    user_type(user, "1");
     user_press(user, PLAYER_ENTER);
     choose(user, "Region Virginia", "Cut off Virginia");
     const struct facts *facts = run_of(user, 0)->facts;
