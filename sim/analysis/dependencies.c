@@ -16,7 +16,7 @@ struct access {
     uint64_t key, session, sequence;
     int64_t value, expected, result;
     sim_time began, ended, lifetime; /* `ended` is SIM_NEVER unless it has succeeded */
-    bool is_part, is_conditional, is_refused, is_resent, is_repeat;
+    bool is_part, is_conditional, is_refused, has_failed, is_resent, is_repeat;
 };
 
 struct call_log {
@@ -61,7 +61,8 @@ static void on_begin(void *context, uint32_t number, uint32_t system, const stru
     }
     for (const struct operation_part *it = parts; it < parts + count; it++) {
         access.is_part = true;
-        access.kind = request->kind == OP_ACKNOWLEDGE && it->kind != OP_HANDLE ? OP_ACKNOWLEDGE : it->kind;
+        access.kind = it->kind == OP_CAS ? OP_WRITE : it->kind; /* the whole transaction has the condition */
+        access.kind = request->kind == OP_ACKNOWLEDGE && it->kind != OP_HANDLE ? OP_ACKNOWLEDGE : access.kind;
         access.key = it->key;
         access.value = it->value;
         add_access(log, access);
@@ -77,9 +78,11 @@ static void on_end(void *context, uint32_t number, bool is_resent, const struct 
         first < end && log->accesses[first].is_part ? cluster_parts(log->cluster, reply->value, &count) : nullptr;
     for (uint32_t i = first; i < end; i++) {
         struct access *it = &log->accesses[i];
-        const bool has_result = !it->is_part || it->kind != OP_READ || i - first < count;
+        const bool is_void = it->is_part && it->is_conditional && reply->status == REPLY_OK && reply->value == 0;
+        const bool has_result = !is_void && (!it->is_part || it->kind != OP_READ || i - first < count);
         it->is_resent = is_resent;
-        it->is_refused = reply->status == REPLY_FAIL;
+        it->has_failed = reply->status == REPLY_FAIL;
+        it->is_refused = it->has_failed || (is_void && !is_resent);
         it->ended = reply->status == REPLY_OK && has_result ? world_now(cluster_world(log->cluster)) : SIM_NEVER;
         it->result = !it->is_part ? reply->value : i - first < count ? parts[i - first].value : 0;
     }
@@ -107,14 +110,14 @@ static bool adds_element(const struct access *it) {
 }
 
 static bool may_have_changed(const struct access *it) {
-    const bool has_failed_cas = it->kind == OP_CAS && (it->is_part || (it->ended != SIM_NEVER && it->result == 0));
+    const bool has_failed_cas = it->kind == OP_CAS && it->ended != SIM_NEVER && it->result == 0;
     const bool changes = it->kind == OP_WRITE || it->kind == OP_CAS || it->kind == OP_INCREMENT || adds_element(it);
     return changes && !it->is_refused && !has_failed_cas;
 }
 
 /* A repeated call gets the first one's reply, which says nothing about the time of the repetition. */
 static bool has_changed(const struct access *it) {
-    const bool is_certain = (!it->is_conditional || it->kind == OP_CAS) && !(it->is_part && it->kind == OP_INCREMENT);
+    const bool is_certain = it->is_part ? it->kind != OP_INCREMENT : !it->is_conditional || it->kind == OP_CAS;
     return may_have_changed(it) && it->ended != SIM_NEVER && !it->is_repeat && is_certain;
 }
 
@@ -223,6 +226,20 @@ static void find_old_value(const struct access *accesses, uint32_t count, const 
     }
 }
 
+/* The caller has tried the key again and again, and never got through. */
+static void find_refusal(const struct access *accesses, uint32_t count, struct breach *first) {
+    constexpr uint32_t least_failures = 3;
+    const struct access *since = nullptr;
+    uint32_t failures = 0;
+    for (const struct access *it = accesses; it < accesses + count; it++) {
+        failures = it->ended != SIM_NEVER ? 0 : failures + it->has_failed;
+        since = failures == 1 && it->has_failed ? it : since;
+    }
+    if (failures >= least_failures) {
+        keep_first(first, (struct breach){BREACH_REFUSAL, since->system, .acknowledged = since->began});
+    }
+}
+
 /* ---- Messages and orders ---- */
 
 /* The messages that consumers have finished, ascending; free() them. */
@@ -268,8 +285,9 @@ static void find_lost_messages(const struct call_log *log, const struct run *run
 /* At a system that does not remember requests. A write that is repeated can bring an old value back. */
 static bool counts_twice(const struct access *it, bool needs_fresh_reads) {
     const bool is_again = it->is_resent || (it->is_repeat && (it->session != 0 || it->kind == OP_ORDER));
-    return it->kind == OP_ORDER || it->kind == OP_INCREMENT ? is_again
-                                                            : it->kind == OP_WRITE && is_again && needs_fresh_reads;
+    return it->kind == OP_ORDER || it->kind == OP_INCREMENT
+               ? is_again
+               : it->kind == OP_WRITE && !it->is_conditional && is_again && needs_fresh_reads;
 }
 
 static void find_repetition(const struct call_log *log, const struct run *run, const bool *is_needed,
@@ -323,12 +341,16 @@ static void sort_accesses(struct call_log *log) {
     qsort(log->accesses, log->count, sizeof *log->accesses, by_time);
 }
 
-struct breach call_log_find_breach(struct call_log *log, const struct run *run, uint32_t system, bool needs_fresh_reads,
-                                   sim_time until) {
+static bool is_by(struct breach breach, sim_time until) {
+    return breach.kind != BREACH_NONE && breach.acknowledged <= until;
+}
+
+struct breach call_log_find_breach(struct call_log *log, const struct run *run, uint32_t system,
+                                   struct dependency_needs needs, sim_time until) {
     bool *is_needed = memory_new(run->scenario->system_count, sizeof *is_needed);
     struct key_changes changes = {run->cluster,
                                   (const struct access **)memory_new((size_t)log->count + 1, sizeof(void *)), 0};
-    struct breach first = {};
+    struct breach first = {}, refusal = {};
     cluster_depend(run->cluster, system, is_needed);
     is_needed[system] = false;
     sort_accesses(log);
@@ -339,18 +361,22 @@ struct breach call_log_find_breach(struct call_log *log, const struct run *run, 
                 changes.items[changes.count++] = &log->accesses[end];
             }
         }
-        if (is_needed[accesses->system] && needs_fresh_reads) {
+        if (is_needed[accesses->system] && needs.fresh_reads) {
             find_old_value(accesses, end - from, &changes, until, &first);
         }
         if (is_needed[accesses->system]) {
             find_lost_write(run, &changes, &first);
+            find_refusal(accesses, end - from, &refusal);
         }
     }
     find_lost_messages(log, run, is_needed, &first);
-    if (first.kind == BREACH_NONE || first.acknowledged > until) { /* a repetition may also be harmless */
-        find_repetition(log, run, is_needed, needs_fresh_reads, &first);
+    if (needs.service && refusal.kind != BREACH_NONE && !is_by(first, until)) {
+        first = refusal;
+    }
+    if (!is_by(first, until)) { /* a repetition may also be harmless */
+        find_repetition(log, run, is_needed, needs.fresh_reads, &first);
     }
     free((void *)changes.items);
     free(is_needed);
-    return first.acknowledged <= until ? first : (struct breach){};
+    return is_by(first, until) ? first : (struct breach){};
 }

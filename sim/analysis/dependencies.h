@@ -17,15 +17,21 @@ struct breach {
         BREACH_LOST_WRITE,      /* the final data lacks it */
         BREACH_OLD_VALUE,       /* a reply at `seen` lacks it */
         BREACH_LOST_MESSAGE,    /* nobody has handled it, and no node holds it */
+        BREACH_REFUSAL,         /* from `acknowledged` on, each request for some key fails */
         BREACH_REPEATED_REQUEST /* a system got an order or a change again, and does not recognise it */
     } kind;
     uint32_t system;
     sim_time acknowledged, seen;
 };
 
-/* The first breach of a system that `system` depends on, with a write from before `until`. Old values count only with
- * `needs_fresh_reads`. The run has ended. */
-struct breach call_log_find_breach(struct call_log *log, const struct run *run, uint32_t system, bool needs_fresh_reads,
-                                   sim_time until);
+/* What a claim assumes, besides that nothing is lost. */
+struct dependency_needs {
+    bool fresh_reads;
+    bool service; /* requests get through in the end */
+};
+
+/* The first breach of a system that `system` depends on, with a write from before `until`. The run has ended. */
+struct breach call_log_find_breach(struct call_log *log, const struct run *run, uint32_t system,
+                                   struct dependency_needs needs, sim_time until);
 
 #endif

@@ -101,16 +101,18 @@ static void watch_calls(void *log, struct run *run) {
 static void read_breach(const struct run *again, const struct rerun *rerun, void *breach) {
     const struct accusation *it = rerun->context;
     const struct system_config *system = &again->scenario->systems[it->system];
-    const bool needs_fresh_reads =
-        !traits_have(&(struct traits){.model = system->model, .params = system->params}, TRAIT_BEARS_STALE_READS);
-    *(struct breach *)breach =
-        call_log_find_breach(rerun->watcher, again, it->system, needs_fresh_reads, it->violation->at);
+    const struct dependency_needs needs = {
+        .fresh_reads =
+            !traits_have(&(struct traits){.model = system->model, .params = system->params}, TRAIT_BEARS_STALE_READS),
+        .service = it->check->is_timely || claims_time_may_mend(it->check, it->violation)};
+    *(struct breach *)breach = call_log_find_breach(rerun->watcher, again, it->system, needs, it->violation->at);
 }
 
 static struct reason find_breach(const struct accusation *it) {
     static const enum reason_code codes[] = {[BREACH_LOST_WRITE] = REASON_DEPENDENCY_LOSES_WRITE,
                                              [BREACH_OLD_VALUE] = REASON_DEPENDENCY_IS_STALE,
                                              [BREACH_LOST_MESSAGE] = REASON_DEPENDENCY_LOSES_MESSAGE,
+                                             [BREACH_REFUSAL] = REASON_DEPENDENCY_REFUSES,
                                              [BREACH_REPEATED_REQUEST] = REASON_DEPENDENCY_REPEATS};
     const struct scenario *scenario = it->run->scenario;
     if (!assumption_of_dependencies_is_broken(scenario, it->system)) {

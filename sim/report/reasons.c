@@ -47,6 +47,7 @@ static const char *const sentences[REASON_CODES] = {
     [REASON_DEPENDENCY_LOSES_WRITE] = "{name} loses a write that it acknowledged at {exact}",
     [REASON_DEPENDENCY_IS_STALE] = "a reply of {name} at {second_exact} lacks a write that it acknowledged at {exact}",
     [REASON_DEPENDENCY_LOSES_MESSAGE] = "{name} loses a message that it acknowledged at {exact}",
+    [REASON_DEPENDENCY_REFUSES] = "{name} refuses a request at {exact}, and each of its retries",
     [REASON_DEPENDENCY_REPEATS] = "{name} gets a request again at {exact}, and does not recognise it",
     [REASON_CONSUMER_CRASHES] = "{name} crashes by {exact}, and does not acknowledge in one step with its work",
     [REASON_MESSAGE_REDELIVERED] =

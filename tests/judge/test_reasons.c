@@ -137,6 +137,8 @@ static const struct example examples[] = {
               "'shipments': 'db'}, 'params': {'publish': 'polled'}}, 'db': {" RAFT
               "}, 'queue': {'model': 'queue', 'nodes': 1, 'params': {'full': 'drop', 'length': 1}}}, 'workload': "
               "{'kind': 'payments', 'target': 'shop', 'until': '5s', 'arrivals': {'poisson': '200/s'}}}"},
+    {REASON_DEPENDENCY_REFUSES, VERDICT_INCONCLUSIVE, .needs_extensions = true,
+     .file = "generator/fixed/full-store-is-blamed-on-saga.json"},
     {REASON_DEPENDENCY_REPEATS, VERDICT_INCONCLUSIVE, .needs_extensions = true,
      .whole = "{'duration': '8s', " SLOW_NETWORK
               ", 'systems': {'app': {'model': 'lock', 'nodes': 3, 'uses': {'resource': 'files', 'locks': 'db'}, "

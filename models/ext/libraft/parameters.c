@@ -110,7 +110,8 @@ const struct claim lr_claims[] = {
     CLAIM("exactly-once"),
     {"progress", MACHINE_FAULTS, NO_BUG "; or messages and syncs take as long as an election timeout (Raft 5.6)"},
     {"majority-serves", UNSTALLED_FAULTS,
-     NO_BUG "; or pre_vote is off, or messages and syncs take as long as an election timeout"},
+     NO_BUG "; or pre_vote is off, or messages and syncs take as long as an election timeout; or requests never pause "
+            "for a round trip"},
     CLAIM("promises-kept"),
     CLAIM("raft-steps"),
     {NULL, NULL, NULL},
