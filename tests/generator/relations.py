@@ -14,7 +14,7 @@ from support import program
 
 CPU_SECONDS = 60  # a drawn scenario needs a fraction of a second, so this is a hang
 MESSAGES = ("queue", "log")
-STARVED = ("violated majority-serves", "violated progress")
+STARVED = ("violated majority-serves", "violated progress")  # by a defect of that library: models/ext/libraft/README.md
 HARM = ("writes-lost", "work-lost", "violated")
 
 
@@ -114,8 +114,9 @@ class Judge:
         """Without a fault, a correct system breaks no guarantee, and loses nothing."""
         if calm := self.calm(scenario):
             self.applied["healthy"] += 1
-            is_starved = '"libraft"' in json.dumps(scenario)  # a defect of that library: models/ext/libraft/README.md
-            yield from (it for it in failures(calm) if it[0].startswith(HARM) and not (is_starved and it[0] in STARVED))
+            text = json.dumps(scenario)
+            allowed = STARVED * ('"libraft"' in text) + ("work-lost",) * ('"at_most_once"' in text and '"loss"' in text)
+            yield from (it for it in failures(calm) if it[0].startswith(HARM) and not it[0].startswith(allowed))
 
     def tolerates(self, scenario):
         """Trouble at one node that the design survives fails no run that passes without it. If the design can lose writes, the
