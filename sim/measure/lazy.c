@@ -163,10 +163,25 @@ const struct budget *measures_budget(const struct measures *measures, uint32_t w
     return lazy->budgets[workload];
 }
 
+/* A producer that does not wait for its broker has acknowledged the last messages of a run before any node has them. */
+static bool is_under_way(const void *cluster, const struct operation *sent) {
+    if (sent->outcome != OUTCOME_OK || sent->served_by >= cluster_node_count(cluster)) {
+        return false;
+    }
+    const struct system_config *system = cluster_system(cluster, cluster_system_of(cluster, sent->served_by));
+    const double age = (double)(world_now(cluster_world(cluster)) - sent->completed);
+    for (node_id peer = system->first_node; peer < system->first_node + system->nodes; peer++) {
+        if (peer != sent->served_by && age < 2 * cluster_mean_latency(cluster, sent->served_by, peer)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 const struct messages *measures_messages(const struct measures *measures) {
     struct lazy_results *lazy = measures->lazy;
     if (!lazy->has_messages) {
-        struct message_holders holders = {measures->cluster, lazy_is_held};
+        struct message_holders holders = {measures->cluster, lazy_is_held, is_under_way};
         lazy->messages = messages_trace(&measures->evidence, &holders);
         lazy->has_messages = true;
     }

@@ -49,7 +49,7 @@ static struct messages trace(struct operation *operations, uint32_t count) {
     struct history history = {.operations = operations, .count = count};
     struct measures_config config = {0};
     struct evidence evidence = {.history = &history, .config = &config};
-    return messages_trace(&evidence, &(struct message_holders){NULL, has});
+    return messages_trace(&evidence, &(struct message_holders){.has = has});
 }
 
 START_TEST(a_message_is_late_behind_one_that_was_sent_after_its_acknowledgement) {
@@ -263,7 +263,7 @@ START_TEST(each_group_has_a_fate_for_each_message) {
         struct history history = {.operations = all, .count = EVENTS};
         struct evidence evidence = {.history = &history, .config = &config};
         make_random(&draw, all);
-        struct messages messages = messages_trace(&evidence, &(struct message_holders){NULL, waits});
+        struct messages messages = messages_trace(&evidence, &(struct message_holders){.has = waits});
         ck_assert_uint_eq(messages.count, GROUPS * SENDINGS);
         for (uint32_t i = 0; i < messages.count; i++) {
             expect_fate(all, &messages.fates[i], (int64_t)messages.groups[messages.fates[i].group].number);

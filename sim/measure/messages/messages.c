@@ -305,7 +305,8 @@ static void look_for_rest(struct tracing *tracing, const struct message_holders 
         bool is_known = true;
         if (fate->state == MESSAGE_NOT_OWED && is_owed(tracing, fate)) {
             bool is_there =
-                holders->has(holders->context, group->system, group->topic, group->number, sent->value, &is_known);
+                holders->has(holders->context, group->system, group->topic, group->number, sent->value, &is_known) ||
+                (holders->is_under_way != nullptr && holders->is_under_way(holders->context, sent));
             fate->state = is_there                      ? MESSAGE_WAITS
                           : !is_known                   ? MESSAGE_UNCLEAR
                           : sent->outcome == OUTCOME_OK ? MESSAGE_LOST

@@ -51,6 +51,8 @@ struct messages {
 struct message_holders {
     const void *context;
     bool (*has)(const void *context, uint32_t system, uint64_t topic, uint64_t group, int64_t message, bool *is_known);
+    /* Whether what a node sent when it acknowledged this operation may not have arrived yet. May be nullptr. */
+    bool (*is_under_way)(const void *context, const struct operation *sent);
 };
 
 /* The index in the history of the transaction in which a message was sent; UINT32_MAX: none. */
