@@ -23,7 +23,7 @@ struct messages messages_of_facts(const struct facts *facts) {
     struct history history = {.operations = (struct operation *)facts->operations, .count = facts->operation_count};
     struct measures_config config = {0};
     struct evidence evidence = {.history = &history, .config = &config};
-    return messages_trace(&evidence, &(struct message_holders){NULL, is_held});
+    return messages_trace(&evidence, &(struct message_holders){.has = is_held});
 }
 
 sim_time message_age(const struct facts *facts, const struct message_fate *fate) {
