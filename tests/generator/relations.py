@@ -130,7 +130,7 @@ class Judge:
         if not survives["can_lose_writes"] or "follower" in str(faults):
             self.applied["tolerates"] += 1
             # A consumer works on one batch at a time. So if a farther replica has to answer, the load is no longer light for it.
-            is_slower = "placement" in json.dumps(scenario) and any(it["kind"] in MESSAGES for it in workloads_of(scenario).values())
+            is_slower = "placement" in json.dumps(calm["saved"]) and any(it["kind"] in MESSAGES for it in workloads_of(scenario).values())
             yield from (it for it in failures(self.run(scenario)) if not (is_slower and it[0].startswith("backlog-grows")))
 
     def survival(self, scenario):
