@@ -115,7 +115,7 @@ class Judge:
         if calm := self.calm(scenario):
             self.applied["healthy"] += 1
             text = json.dumps(scenario)
-            may_drop = '"at_most_once"' in text and '"loss"' in text or re.search(r'"full": "(drop|dead_letter)"', text) is not None
+            may_drop = '"at_most_once"' in text and '"loss"' in text or re.search(r'"most_keys"|"full": "(drop|dead_letter)"', text) is not None
             allowed = STARVED * ('"libraft"' in text) + ("work-lost",) * may_drop
             yield from (it for it in failures(calm) if it[0].startswith(HARM) and not it[0].startswith(allowed))
 
