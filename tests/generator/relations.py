@@ -115,7 +115,7 @@ class Judge:
         if calm := self.calm(scenario):
             self.applied["healthy"] += 1
             text = json.dumps(scenario)
-            may_drop = '"at_most_once"' in text and '"loss"' in text or re.search(r'"most_keys"|"full": "(drop|dead_letter)"', text) is not None
+            may_drop = '"at_most_once"' in text and '"loss"' in text or re.search(r'"(most_keys|length)": \d', text) is not None
             allowed = STARVED * ('"libraft"' in text) + ("work-lost",) * may_drop
             yield from (it for it in failures(calm) if it[0].startswith(HARM) and not it[0].startswith(allowed))
 
@@ -132,7 +132,10 @@ class Judge:
             self.applied["tolerates"] += 1
             # A consumer works on one batch at a time. So if a farther replica has to answer, the load is no longer light for it.
             is_slower = "placement" in json.dumps(calm["saved"]) and any(it["kind"] in MESSAGES for it in workloads_of(scenario).values())
-            yield from (it for it in failures(self.run(scenario)) if not (is_slower and it[0].startswith("backlog-grows")))
+            text = json.dumps(scenario)
+            is_hit = '"model": "log"' in text  # without nodes for applications, a consumer stops with its broker's machine
+            allowed = ("backlog-grows",) * (is_slower or is_hit) + ("work-lost",) * (is_hit and '"compaction": true' in text)
+            yield from (it for it in failures(self.run(scenario)) if not it[0].startswith(allowed))
 
     def survival(self, scenario):
         """`survive` agrees with the calculated survival, which ignores time."""
