@@ -22,8 +22,8 @@ static const double doubt_when_full = 0.5; /* factor on the noise: growth is the
 struct gauge {
     double levels[MOST_LOOKS + 1]; /* the last one is for the looks after a burst */
     sim_time emptied;              /* the first of those looks at which it was as low as at the start; 0: none */
-    sim_time last_wait;            /* of the items that are counted afterwards: when the last one was finished */
-    sim_time shortest_wait;        /* likewise; 0: none was finished */
+    sim_time last_wait;            /* end of the last wait, for items that are counted after the run */
+    sim_time shortest_wait;        /* the shortest wait of such an item; 0: none has ended */
 };
 
 struct backlogs {
