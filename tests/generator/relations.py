@@ -43,6 +43,27 @@ def workloads_of(scenario):
     return {("workloads", name): it for name, it in scenario.get("workloads", {}).items()} or {("workload",): scenario["workload"]}
 
 
+def with_room(scenario):
+    """Its queues and stores cannot fill up."""
+    return json.loads(re.sub(r'"(most_keys|length)": \d+', r'"\1": 1000000', json.dumps(scenario)))
+
+
+def with_rare_messages(scenario):
+    slowed = (path for path, it in workloads_of(scenario).items() if it["kind"] in MESSAGES)
+    return edited(scenario, *(((*path, "arrivals"), {"poisson": "2/s"}) for path in slowed))
+
+
+def with_applications(scenario, saved):
+    """Without a node of their own, the consumers of a log stop with their broker's machine."""
+    edits = []
+    for name, system in saved["systems"].items():
+        nodes = system.get("nodes", 3)
+        if system.get("model") == "log" and nodes == system.get("params", {}).get("brokers", 3):
+            edits.append((("systems", name, "nodes"), nodes + 1))
+            edits += [(("systems", name, "placement", "+"), it) for it in system.get("placement", [])[:1]]
+    return edited(saved, *edits, (("faults",), scenario["faults"]))
+
+
 class Judge:
     def __init__(self, generator):
         self.generator, self.outputs = generator, {}
@@ -84,6 +105,13 @@ class Judge:
         is_wild = any(key.endswith(WILD) for key in self.generator.language.keys_in(scenario))
         return None if is_wild or not self.is_valid(scenario) else self.run(scenario)
 
+    def unexplained(self, found, names, cured):
+        """The failures, without those of these names that the cured scenario does not have."""
+        if not any(it[0].startswith(names) for it in found) or not self.is_valid(cured):
+            return found
+        left = {it[0] for it in failures(self.run(cured))}
+        return [it for it in found if not it[0].startswith(names) or it[0] in left]
+
     def alarms(self, relation, scenario):
         try:
             return [(f"{relation}: {code}", details) for code, details in getattr(self, relation)(scenario)]
@@ -115,9 +143,11 @@ class Judge:
         if calm := self.calm(scenario):
             self.applied["healthy"] += 1
             text = json.dumps(scenario)
-            may_drop = '"at_most_once"' in text and '"loss"' in text or re.search(r'"(most_keys|length)": \d', text) is not None
-            allowed = STARVED * ('"libraft"' in text) + ("work-lost",) * may_drop
-            yield from (it for it in failures(calm) if it[0].startswith(HARM) and not it[0].startswith(allowed))
+            allowed = STARVED * ('"libraft"' in text) + ("work-lost",) * ('"at_most_once"' in text and '"loss"' in text)
+            harm = [it for it in failures(calm) if it[0].startswith(HARM) and not it[0].startswith(allowed)]
+            if not re.search(r'"full": "(refuse|wait)"', json.dumps(calm["saved"])):
+                harm = self.unexplained(harm, "work-lost", with_room(without(scenario, "faults", "expect")))
+            yield from harm
 
     def tolerates(self, scenario):
         """Trouble at one node that the design survives fails no run that passes without it. If the design can lose writes, the
@@ -131,11 +161,8 @@ class Judge:
         if not survives["can_lose_writes"] or "follower" in str(faults):
             self.applied["tolerates"] += 1
             # A consumer works on one batch at a time. So if a farther replica has to answer, the load is no longer light for it.
-            is_slower = "placement" in json.dumps(calm["saved"]) and any(it["kind"] in MESSAGES for it in workloads_of(scenario).values())
-            text = json.dumps(scenario)
-            is_hit = '"model": "log"' in text  # without nodes for applications, a consumer stops with its broker's machine
-            allowed = ("backlog-grows",) * (is_slower or is_hit) + ("work-lost",) * (is_hit and '"compaction": true' in text)
-            yield from (it for it in failures(self.run(scenario)) if not it[0].startswith(allowed))
+            harm = self.unexplained(failures(self.run(scenario)), "backlog-grows", with_rare_messages(scenario))
+            yield from self.unexplained(harm, ("backlog-grows", "work-lost"), with_applications(scenario, calm["saved"]))
 
     def survival(self, scenario):
         """`survive` agrees with the calculated survival, which ignores time."""

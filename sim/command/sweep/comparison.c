@@ -68,8 +68,7 @@ void comparison_show_designs(const struct comparison *comparison) {
         compare_hanging_share(&comparison->designs[d], &hanging, &error);
         text_free(&error);
         if (hanging > 0) {
-            printf("requests hang at the end of %s of its runs, and its figures leave them out\n",
-                   phrase_share(hanging).text);
+            printf("requests hang at the end of %s of its runs\n", phrase_share(hanging).text);
         } else if (comparison->beaten_by[d] == COMPARE_ON_FRONT) {
             printf("no other design beats it\n");
         } else {
@@ -123,10 +122,9 @@ static bool show_row(const struct comparison *comparison, struct table *table, c
     }
     table_cell(table, "%s%s%s", metric, is_usual ? "" : " in ", is_usual ? "" : window);
     for (uint32_t d = 0; d < comparison->count; d++) {
-        char text[NUMBER_BYTES];
+        const struct point_metric *own = points_metric(comparison_summary(comparison, d), metric, window);
         const bool fails = results[d].runs == 0 && is_endless(comparison, d, metric, window);
-        table_cell(table, "%s",
-                   fails ? "too many fail" : metric_print(text, sizeof text, metric, results[d].mean.value));
+        table_cell(table, "%s", fails ? "too many fail" : own != nullptr ? points_mean_words(own).text : "-");
         if (d > 0) {
             cell_difference(comparison, table, metric, &results[d]);
         }

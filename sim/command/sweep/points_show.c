@@ -8,6 +8,7 @@
 #include "sim/command/report/report_findings.h"
 #include "sim/format/output.h"
 #include "sim/measure/measure.h"
+#include "sim/report/metric_words.h"
 #include "sim/study/sweep/requested_seeds.h"
 
 #include <inttypes.h>
@@ -17,10 +18,24 @@
 
 enum { NUMBER_BYTES = 32, FAILING_SHOWN = 5, CHOSEN_MOST = 16 };
 
-/* NaN if there are so few runs that the quantile would simply be the maximum. */
-static double quantile(const struct point_metric *metric, double q) {
-    bool is_told = q == 0 || q == 1 || (double)metric->count * fmin(q, 1 - q) >= 1 - 1e-9;
-    return is_told ? statistics_quantile(metric->values, metric->count, q) : NAN;
+/* False if there are so few runs that the quantile would simply be the maximum. */
+static bool has_quantile(const struct point_metric *metric, double q) {
+    return q == 0 || q == 1 || (double)metric->count * fmin(q, 1 - q) >= 1 - 1e-9;
+}
+
+static struct phrase figure_words(const char *metric, struct bounds bounds) {
+    char text[NUMBER_BYTES];
+    const struct phrase ends = bounds_words(metric_unit(metric), &bounds);
+    return ends.text[0] != '\0' ? ends : phrase_of("%s", metric_print(text, sizeof text, metric, bounds.low.value));
+}
+
+struct phrase points_mean_words(const struct point_metric *metric) {
+    return figure_words(metric->name, points_mean_bounds(metric));
+}
+
+static struct phrase quantile_words(const struct point_metric *metric, double q) {
+    return figure_words(metric->name,
+                        has_quantile(metric, q) ? points_quantile_bounds(metric, q) : bounds_exactly(NAN));
 }
 
 static void cell_metric(struct table *table, const char *metric, double value) {
@@ -50,13 +65,14 @@ static void show_metrics(const struct point_summary *summary, const char *window
             continue;
         }
         table_cell(&table, "%s", metric->name);
-        cell_metric(&table, metric->name, metric->mean.value);
-        cell_metric(&table, metric->name, metric->mean.low);
-        cell_metric(&table, metric->name, metric->mean.high);
-        cell_metric(&table, metric->name, quantile(metric, 0.5));
-        cell_metric(&table, metric->name, quantile(metric, 0.9));
-        cell_metric(&table, metric->name, quantile(metric, 0.99));
-        cell_metric(&table, metric->name, metric->values[metric->count - 1]);
+        const struct estimate interval = points_mean_interval(metric);
+        table_cell(&table, "%s", points_mean_words(metric).text);
+        cell_metric(&table, metric->name, interval.low);
+        cell_metric(&table, metric->name, interval.high);
+        table_cell(&table, "%s", quantile_words(metric, 0.5).text);
+        table_cell(&table, "%s", quantile_words(metric, 0.9).text);
+        table_cell(&table, "%s", quantile_words(metric, 0.99).text);
+        table_cell(&table, "%s", quantile_words(metric, 1).text);
         table_cell(&table, "%zu", metric->count);
         table_end_row(&table);
     }
@@ -173,19 +189,18 @@ static void show_line(const struct grid *grid, const struct point_summary *summa
     }
     static const double shares[] = {0, 0.1, 0.5, 0.9, 0.99, 1};
     static const char *const labels[] = {"min", "p10", "p50", "p90", "p99", "max"};
-    char text[NUMBER_BYTES], low[NUMBER_BYTES], high[NUMBER_BYTES];
+    char low[NUMBER_BYTES], high[NUMBER_BYTES];
+    const struct estimate interval = points_mean_interval(metric);
     const char *joint = ": ";
     for (int i = 0; i < 6; i++) {
-        double value = quantile(metric, shares[i]);
-        if (!isnan(value)) {
-            fprintf(to, "%s%s %s", joint, labels[i], metric_print(text, sizeof text, name, value));
+        if (has_quantile(metric, shares[i])) {
+            fprintf(to, "%s%s %s", joint, labels[i], quantile_words(metric, shares[i]).text);
             joint = ", ";
         }
     }
-    fprintf(to, "; mean %s (95%% interval: %s to %s); %zu runs",
-            metric_print(text, sizeof text, name, metric->mean.value),
-            metric_print(low, sizeof low, name, metric->mean.low),
-            metric_print(high, sizeof high, name, metric->mean.high), metric->count);
+    fprintf(to, "; mean %s (95%% interval: %s to %s); %zu runs", points_mean_words(metric).text,
+            metric_print(low, sizeof low, name, interval.low), metric_print(high, sizeof high, name, interval.high),
+            metric->count);
     if (metric->without > 0) {
         fprintf(to, ", no value in %" PRIu64 " more", metric->without);
     }

@@ -39,4 +39,6 @@ enum exit_status points_report(const char *command, struct store *store, const s
 /* Prints the runs' PACELC labels, and what decides them; nothing if there was no partition. */
 void points_show_pacelc(const struct point_summary *summary, const char *indent, FILE *to);
 
+struct phrase points_mean_words(const struct point_metric *metric); /* "4.1 ms", or its ends: "68% to 100%" */
+
 #endif

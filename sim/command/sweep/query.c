@@ -241,7 +241,8 @@ static const struct option_row rows[] = {
      .value = "TEXT",
      .allows = "--json --csv",
      .help = "run an SQL query. Tables: runs(point, seed, verdict, trace_hash, events, simulated_s, detail), "
-             "parameters(point, path, value), metrics(point, seed, metric, window, value), checks(point, seed, number, "
+             "parameters(point, path, value), metrics(point, seed, metric, window, value), "
+             "bounds(point, seed, metric, window, low, high), checks(point, seed, number, "
              "kind, name, verdict, at_s, detail), provenance(key, value)"},
     {ROW_JSON},
     {.name = "--csv",

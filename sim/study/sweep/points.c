@@ -1,5 +1,6 @@
 #include "sim/study/sweep/points.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/measure/metric.h"
 #include "sim/report/findings/finding_list.h"
@@ -58,10 +59,36 @@ static double least_of(const struct point_metric *metric) {
     return is_negative ? -INFINITY : 0;
 }
 
+/* `values` ascend. */
+static struct estimate mean_of(const struct point_metric *metric, const double *values) {
+    if (isinf(values[metric->count - 1])) {
+        return (struct estimate){INFINITY, INFINITY, INFINITY};
+    }
+    return statistics_within(statistics_mean_t(values, metric->count, POINTS_LEVEL), least_of(metric),
+                             metric_unit(metric->name) == UNIT_SHARE ? 1 : INFINITY);
+}
+
+struct bounds points_mean_bounds(const struct point_metric *metric) {
+    return (struct bounds){{.value = mean_of(metric, metric->lows).value},
+                           {.value = mean_of(metric, metric->highs).value}};
+}
+
+struct estimate points_mean_interval(const struct point_metric *metric) {
+    return (struct estimate){metric->mean.value, mean_of(metric, metric->lows).low,
+                             mean_of(metric, metric->highs).high};
+}
+
+struct bounds points_quantile_bounds(const struct point_metric *metric, double share) {
+    const double high = statistics_quantile(metric->highs, metric->count, share); /* NaN: between infinities */
+    return (struct bounds){{.value = statistics_quantile(metric->lows, metric->count, share)},
+                           {.value = isnan(high) ? (double)INFINITY : high}};
+}
+
 static bool read_metrics(struct store *store, struct point_summary *summary, struct text *error) {
     sqlite3_stmt *statement;
     if (!prepare(store,
-                 "SELECT metric, window, value FROM metrics WHERE point=? AND value IS NOT NULL"
+                 "SELECT metric, window, value, coalesce(low, value), coalesce(high, value)"
+                 " FROM metrics LEFT JOIN bounds USING(point, seed, metric, window) WHERE point=? AND value IS NOT NULL"
                  " ORDER BY metric, window, value",
                  summary->point, &statement, error)) {
         return false;
@@ -74,14 +101,19 @@ static bool read_metrics(struct store *store, struct point_summary *summary, str
             *metric = (struct point_metric){.name = copy(statement, 0), .window = copy(statement, 1)};
         }
         metric->values = memory_grow(metric->values, metric->count, sizeof *metric->values);
+        metric->lows = memory_grow(metric->lows, metric->count, sizeof *metric->lows);
+        metric->highs = memory_grow(metric->highs, metric->count, sizeof *metric->highs);
+        metric->lows[metric->count] = sqlite3_column_double(statement, 3);
+        metric->highs[metric->count] = sqlite3_column_double(statement, 4);
         metric->values[metric->count++] = sqlite3_column_double(statement, 2);
     }
     bool is_good = store_finish(store, statement, error);
     for (uint32_t i = 0; i < summary->metric_count; i++) {
         metric = &summary->metrics[i];
         metric->without = summary->runs - metric->count;
-        metric->mean = statistics_within(statistics_mean_t(metric->values, metric->count, POINTS_LEVEL),
-                                         least_of(metric), metric_unit(metric->name) == UNIT_SHARE ? 1 : INFINITY);
+        metric->mean = mean_of(metric, metric->values);
+        qsort(metric->lows, metric->count, sizeof *metric->lows, compare_doubles);
+        qsort(metric->highs, metric->count, sizeof *metric->highs, compare_doubles);
     }
     return is_good;
 }
@@ -191,6 +223,8 @@ void points_free(struct point_summary *summaries, uint64_t count) {
             free(summary->metrics[m].name);
             free(summary->metrics[m].window);
             free(summary->metrics[m].values);
+            free(summary->metrics[m].lows);
+            free(summary->metrics[m].highs);
         }
         for (uint32_t c = 0; c < summary->check_count; c++) {
             free(summary->checks[c].kind);

@@ -4,6 +4,7 @@
 
 #include "sim/check/consistency/pacelc.h"
 #include "sim/format/json_write.h"
+#include "sim/judge/bounds.h"
 #include "sim/report/findings/finding_list.h"
 #include "sim/statistics/statistics.h"
 #include "sim/study/sweep/store.h"
@@ -14,7 +15,8 @@ enum { POINTS_FAILING_KEPT = 1000 };
 
 struct point_metric {
     char *name, *window;
-    double *values; /* one for each run that has the metric, ascending */
+    double *values;       /* one for each run that has the metric, ascending */
+    double *lows, *highs; /* their ends (sim/judge/bounds.h), each ascending too */
     size_t count;
     uint64_t without; /* runs without samples of the metric */
     struct estimate mean;
@@ -55,12 +57,21 @@ void points_free(struct point_summary *summaries, uint64_t count);
 
 const struct point_metric *points_metric(const struct point_summary *summary, const char *name, const char *window);
 
+/* Statistics of the metric's low ends, and of its high ends. */
+struct bounds points_mean_bounds(const struct point_metric *metric);
+struct bounds points_quantile_bounds(const struct point_metric *metric, double share);
+/* The confidence interval of the mean, for any values between the ends. */
+struct estimate points_mean_interval(const struct point_metric *metric);
+
 /* Writes one JSON object for all points, ended by a line break: {"schema": 1, "scenario", "version", "commit", "level",
  * "points":
  * [{"point", "parameters", "runs", "holds", ..., "metrics": {NAME: {WINDOW: {"runs", "mean", "low", "high", "stddev",
  * "min", "p50": [value, low, high], "p90", "p99", "max"}}}, "checks": [...], "failing": [{"seed", "replay"}]}]}. */
 void points_json(struct store *store, const struct grid *grid, const struct point_summary *summaries, uint64_t count,
                  struct text *out);
+
+/* Writes the member "bounds", with both ends of the mean, if they differ. */
+void points_put_bounds(const struct point_metric *metric, struct json_writer *json);
 
 /* Writes a list with the one label of each system. */
 void points_put_labels(const struct point_summary *summary, const char *key, struct json_writer *json);

@@ -32,6 +32,16 @@ void points_replay(struct store *store, const struct grid *grid, uint64_t point,
 
 /* ---- JSON ---- */
 
+void points_put_bounds(const struct point_metric *metric, struct json_writer *json) {
+    const struct bounds bounds = points_mean_bounds(metric);
+    if (bounds.low.value != bounds.high.value) {
+        json_begin_array(json, "bounds");
+        json_put_number(json, nullptr, bounds.low.value);
+        json_put_number(json, nullptr, bounds.high.value);
+        json_end(json);
+    }
+}
+
 static void add_metric(const struct point_metric *metric, struct json_writer *json) {
     static const struct {
         const char *name;
@@ -43,6 +53,7 @@ static void add_metric(const struct point_metric *metric, struct json_writer *js
     json_put_number(json, "mean", metric->mean.value);
     json_put_number(json, "low", metric->mean.low);
     json_put_number(json, "high", metric->mean.high);
+    points_put_bounds(metric, json);
     json_put_number(json, "stddev", sqrt(statistics_variance(metric->values, metric->count)));
     json_put_number(json, "min", metric->values[0]);
     for (int q = 0; q < 3; q++) {

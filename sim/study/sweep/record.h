@@ -14,7 +14,8 @@ struct study_metric {
 
 struct record_metric {
     const char *name, *window;
-    double value; /* NaN: no samples */
+    double value;     /* NaN: no samples */
+    double low, high; /* its ends (sim/judge/bounds.h) */
 };
 
 struct record_check {

@@ -204,6 +204,19 @@ static void bind_text(sqlite3_stmt *statement, int column, const char *text) {
     sqlite3_bind_text(statement, column, text, -1, SQLITE_TRANSIENT);
 }
 
+static bool put_bounds(struct store *store, const struct record *record, const struct record_metric *metric,
+                       struct text *error) {
+    if (isnan(metric->value) || (metric->low == metric->value && metric->high == metric->value)) {
+        return true;
+    }
+    bind_key(store->put_bounds, record);
+    bind_text(store->put_bounds, 3, metric->name);
+    bind_text(store->put_bounds, 4, metric->window);
+    sqlite3_bind_double(store->put_bounds, 5, metric->low);
+    sqlite3_bind_double(store->put_bounds, 6, metric->high);
+    return store_step(store, store->put_bounds, error);
+}
+
 /* SQLite keeps a NaN as null. */
 static bool put_record(struct store *store, const struct record *record, struct text *error) {
     char hash[32];
@@ -221,7 +234,7 @@ static bool put_record(struct store *store, const struct record *record, struct 
         bind_text(store->put_metric, 3, metric->name);
         bind_text(store->put_metric, 4, metric->window);
         sqlite3_bind_double(store->put_metric, 5, metric->value);
-        is_put = store_step(store, store->put_metric, error);
+        is_put = store_step(store, store->put_metric, error) && put_bounds(store, record, metric, error);
     }
     for (uint32_t i = 0; i < record->check_count && is_put; i++) {
         const struct record_check *check = &record->checks[i];

@@ -13,7 +13,7 @@ struct store {
     bool is_writer; /* the file belongs to us, and is open for writing */
     bool is_settled;
     double settled_at, settling_s; /* when the log was last moved into the file, and how long that took */
-    sqlite3_stmt *has, *put_run, *put_metric, *put_check;
+    sqlite3_stmt *has, *put_run, *put_metric, *put_bounds, *put_check;
     char **values; /* provenance values that were requested */
     uint32_t value_count;
 };

@@ -53,11 +53,14 @@ static bool copy_runs(struct store *store, const char *path, bool is_new, uint64
     return is_good;
 }
 
-/* Files written before this table existed do not record which seeds were requested. */
-static bool copy_asked(struct store *store, struct text *error) {
+/* Older files lack some tables. */
+static bool copy_table(struct store *store, const char *table, struct text *error) {
+    [[gnu::cleanup(text_free)]] struct text finding = {}, copying = {};
+    text_add(&finding, "SELECT count(*) FROM other.sqlite_master WHERE name='%s'", table);
+    text_add(&copying, "INSERT OR IGNORE INTO %s SELECT * FROM other.%s", table, table);
     uint64_t has_table = 0;
-    return store_count(store, "SELECT count(*) FROM other.sqlite_master WHERE name='asked'", &has_table, error) &&
-           (has_table == 0 || store_execute(store, "INSERT OR IGNORE INTO asked SELECT * FROM other.asked", error));
+    return store_count(store, finding.bytes, &has_table, error) &&
+           (has_table == 0 || store_execute(store, copying.bytes, error));
 }
 
 static bool attach(struct store *store, const struct store *other, struct text *error) {
@@ -81,7 +84,7 @@ bool store_merge(struct store *store, const char *path, uint64_t *added, struct 
     bool is_good = check_mixable(store, other, &is_new, error) && attach(store, other, error);
     if (is_good) {
         is_good = store_execute(store, "BEGIN IMMEDIATE", error) && copy_runs(store, path, is_new, added, error) &&
-                  copy_asked(store, error);
+                  copy_table(store, "asked", error) && copy_table(store, "bounds", error);
         is_good = store_execute(store, is_good ? "COMMIT" : "ROLLBACK", error) && is_good;
         sqlite3_exec(store->database, "DETACH other", NULL, NULL, NULL);
     }

@@ -13,6 +13,10 @@
 
 enum { APPLICATION = 0x53504c4b /* "SPLK": distinguishes our files from other SQLite files */ };
 
+#define STORE_BOUNDS_TABLE                                                                                             \
+    "bounds(point INTEGER NOT NULL, seed INTEGER NOT NULL, metric TEXT NOT NULL, window TEXT NOT NULL,"                \
+    " low REAL NOT NULL, high REAL NOT NULL, PRIMARY KEY(point, seed, metric, window)) WITHOUT ROWID"
+
 static const char *const schema =
     "CREATE TABLE IF NOT EXISTS provenance(key TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID;"
     "CREATE TABLE IF NOT EXISTS parameters(point INTEGER NOT NULL, path TEXT NOT NULL, value TEXT NOT NULL,"
@@ -21,6 +25,7 @@ static const char *const schema =
     " trace_hash TEXT, events INTEGER, simulated_s REAL, detail TEXT NOT NULL, PRIMARY KEY(point, seed)) WITHOUT ROWID;"
     "CREATE TABLE IF NOT EXISTS metrics(point INTEGER NOT NULL, seed INTEGER NOT NULL, metric TEXT NOT NULL,"
     " window TEXT NOT NULL, value REAL, PRIMARY KEY(point, seed, metric, window)) WITHOUT ROWID;"
+    "CREATE TABLE IF NOT EXISTS " STORE_BOUNDS_TABLE ";"
     "CREATE TABLE IF NOT EXISTS checks(point INTEGER NOT NULL, seed INTEGER NOT NULL, number INTEGER NOT NULL,"
     " kind TEXT NOT NULL, name TEXT NOT NULL, verdict TEXT NOT NULL, at_s REAL, detail TEXT NOT NULL,"
     " PRIMARY KEY(point, seed, number)) WITHOUT ROWID;"
@@ -123,6 +128,7 @@ struct store *store_open(const char *path, struct text *error) {
                       error) &&
         store_prepare(store, "INSERT OR REPLACE INTO runs VALUES(?,?,?,?,?,?,?)", &store->put_run, error) &&
         store_prepare(store, "INSERT OR REPLACE INTO metrics VALUES(?,?,?,?,?)", &store->put_metric, error) &&
+        store_prepare(store, "INSERT OR REPLACE INTO bounds VALUES(?,?,?,?,?,?)", &store->put_bounds, error) &&
         store_prepare(store, "INSERT OR REPLACE INTO checks VALUES(?,?,?,?,?,?,?,?)", &store->put_check, error);
     if (!is_open) {
         store_close(store);
@@ -165,9 +171,18 @@ static struct store *open_to_read(const char *path, struct text *error) {
     return store;
 }
 
+/* Older results lack that table, and get an empty one beside the file. */
+static bool provide_bounds(struct store *store, struct text *error) {
+    uint64_t tables = 0;
+    return store_count(store, "SELECT count(*) FROM sqlite_master WHERE name='bounds'", &tables, error) &&
+           (tables > 0 ||
+            store_execute(store, "PRAGMA temp_store=MEMORY; CREATE TEMP TABLE " STORE_BOUNDS_TABLE, error));
+}
+
 struct store *store_open_existing(const char *path, struct text *error) {
     struct store *store = open_to_read(path, error);
-    if (store != NULL && (!check_owner(store, error) || store_provenance(store, "format")[0] == '\0')) {
+    if (store != NULL &&
+        (!check_owner(store, error) || store_provenance(store, "format")[0] == '\0' || !provide_bounds(store, error))) {
         if (error->length == 0) {
             text_add(error, "%s: this file contains no results\n", path);
         }
@@ -191,6 +206,7 @@ void store_close(struct store *store) {
     sqlite3_finalize(store->has);
     sqlite3_finalize(store->put_run);
     sqlite3_finalize(store->put_metric);
+    sqlite3_finalize(store->put_bounds);
     sqlite3_finalize(store->put_check);
     if (store->is_writer) {
         join_log(store);
