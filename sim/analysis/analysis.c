@@ -97,6 +97,6 @@ bool analysis_has_control(const struct analysis *analysis) {
 double analysis_cost_of(const struct run *run) {
     double cost;
     const struct window *all = measures_find_window(run->measures, "all");
-    return run->scenario->price_count > 0 && measures_value(run->measures, "cost.per_million_ops", all, &cost) ? cost
+    return run->scenario->tariffs != NULL && measures_value(run->measures, "cost.per_million_ops", all, &cost) ? cost
                                                                                                                : 0;
 }

@@ -24,15 +24,6 @@ bool system_copies_keys(const struct system_config *system) {
     return system->is_replicated || system->model->has_leader || traits_integer(system, "copies") > 0;
 }
 
-uint32_t count_copies(const struct system_config *system) {
-    const struct traits traits = {.model = system->model, .params = system->params};
-    const struct model_trait *replicas = traits_next(&traits, TRAIT_REPLICAS, NULL);
-    if (replicas != NULL) {
-        return (uint32_t)traits_integer(system, replicas->parameter);
-    }
-    return traits_have(&traits, TRAIT_COPIES) ? system->nodes - (uint32_t)traits_integer(system, "arbiters") : 0;
-}
-
 uint32_t placed_leader(const struct system_config *system) {
     const struct traits traits = {.model = system->model, .params = system->params};
     if (traits_apply(&traits, "failover=never")) {

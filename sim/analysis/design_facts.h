@@ -9,7 +9,6 @@
 uint32_t placed_leader(const struct system_config *system); /* its index; UINT32_MAX: the settings prefer no node */
 /* The same for the first leader, which the order of the nodes may choose; UINT32_MAX: random draws choose it. */
 uint32_t first_leader_of(const struct system_config *system);
-uint32_t count_copies(const struct system_config *system);   /* of each key; 0: its model does not say */
 bool system_copies_keys(const struct system_config *system); /* to other nodes, if it has several */
 bool has_clients_outside(const struct scenario *scenario, uint32_t place);
 

@@ -301,7 +301,7 @@ static struct interval active_time(const struct scenario *scenario) {
     struct interval active = {scenario->duration, 0};
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
         const struct workload_config *workload = &scenario->workloads[i];
-        active.from = workload->from < active.from ? workload->from : active.from;
+        active.from = workload_steady_from(workload) < active.from ? workload_steady_from(workload) : active.from;
         active.until = workload->until > active.until ? workload->until : active.until;
     }
     active.from = active.from > scenario->warmup ? active.from : scenario->warmup;

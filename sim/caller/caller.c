@@ -25,6 +25,17 @@ struct calls {
     node_id *first_leaders; /* by system: the leader that callers know when they start; NODE_NONE: none so far */
 };
 
+static void find_routes(struct caller *caller, const struct cluster *cluster, uint32_t system, uint32_t index) {
+    route_init(&caller->route, cluster, caller->policy, system, caller->endpoint, index);
+    if (caller->policy->writes_to_leader) {
+        struct call_policy of_writes = *caller->policy;
+        of_writes.route = ROUTE_LEADER;
+        caller->write_route = arena_alloc(world_state(cluster_world(cluster)), sizeof *caller->write_route);
+        route_init(caller->write_route, cluster, &of_writes, system, caller->endpoint, index);
+    }
+    down_nodes_init(caller, cluster);
+}
+
 void caller_init(struct caller *caller, const struct cluster *cluster, const struct call_policy *policy,
                  uint32_t system, node_id endpoint, uint32_t index) {
     uint64_t name = hash_text(cluster_name(cluster, endpoint));
@@ -34,13 +45,26 @@ void caller_init(struct caller *caller, const struct cluster *cluster, const str
     caller->oldest = caller->newest = caller->oldest_named = UINT32_MAX;
     caller->route_key = draw_key(seed, DRAW_ROUTE, name);
     caller->backoff_key = draw_key(seed, DRAW_BACKOFF, name);
-    route_init(&caller->route, cluster, policy, system, endpoint, index);
-    down_nodes_init(caller, cluster);
+    find_routes(caller, cluster, system, index);
+}
+
+void caller_move(struct calls *calls, struct caller *caller, const struct caller *host) {
+    for (uint32_t slot = caller->oldest; slot != UINT32_MAX; slot = calls->pool[slot]->next) {
+        call_end_soon(calls, slot);
+    }
+    caller->endpoint = host->endpoint;
+    find_routes(caller, calls->cluster, cluster_system_of(calls->cluster, caller->route.first), caller->route.turn);
+    if (caller->policy == host->policy && caller->route.first == host->route.first) {
+        caller->route = host->route;
+        caller->write_route = host->write_route;
+        caller->avoided_until = host->avoided_until;
+        caller->silent_since = host->silent_since;
+    }
 }
 
 /* A transaction is routed by the key of its first part. */
 static uint64_t routed_key(const struct calls *calls, const struct call *call) {
-    bool has_parts = call->request.kind == OP_TRANSACTION && call->caller->route.kind == ROUTE_KEY;
+    bool has_parts = call->request.kind == OP_TRANSACTION && call->route->kind == ROUTE_KEY;
     uint32_t count = 0;
     const struct operation_part *parts = has_parts ? cluster_parts(calls->cluster, call->request.value, &count) : NULL;
     return count > 0 ? parts[0].key : call->request.key;
@@ -320,7 +344,7 @@ static bool changes(const struct call *call) {
 }
 
 bool call_is_overtaken(const struct call *call, sim_time since) {
-    return call->state == CALL_ASKING && route_has_succeeded(&call->caller->route, call->asked, changes(call), since);
+    return call->state == CALL_ASKING && route_has_succeeded(call->route, call->asked, changes(call), since);
 }
 
 /* Whether a missing reply counts against the node. It does if the node had time to reply, and served no other call in
@@ -328,11 +352,11 @@ bool call_is_overtaken(const struct call *call, sim_time since) {
  * crashed. */
 static bool discredits(const struct calls *calls, const struct call *call) {
     sim_time waited = world_now(calls->world) - call->sent;
-    return waited >= call->caller->route.fastest && !call_is_overtaken(call, call->sent + waited / 2);
+    return waited >= call->route->fastest && !call_is_overtaken(call, call->sent + waited / 2);
 }
 
 static void note_unanswered(struct calls *calls, const struct call *call, bool is_refused) {
-    route_unanswered(&call->caller->route, calls->arena, routed_key(calls, call), call->asked, call->tried);
+    route_unanswered(call->route, calls->arena, routed_key(calls, call), call->asked, call->tried);
     down_nodes_suspect(call, calls->cluster, is_refused);
 }
 
@@ -394,8 +418,14 @@ static sim_time draw_backoff(const struct calls *calls, struct caller *caller, u
     return retries->full_jitter ? draw_between(&draw, 0, wait) : wait;
 }
 
-static bool is_avoided(const struct calls *calls, const struct caller *caller, node_id node) {
-    return down_nodes_has(caller, node) || down_nodes_is_remote(caller, calls->cluster, node);
+/* A route that learns leaves a silent node by itself. */
+static bool is_marked(const struct call *call, node_id node) {
+    return !route_learns(call->route->kind) && down_nodes_has(call->caller, node);
+}
+
+static bool is_avoided(const struct calls *calls, const struct call *call, node_id node) {
+    return !route_learns(call->route->kind) &&
+           (down_nodes_has(call->caller, node) || down_nodes_is_remote(call->caller, calls->cluster, node));
 }
 
 /* The node for a retry or a hedge. It is marked as down only if all nodes are that the caller may use. */
@@ -403,23 +433,23 @@ static node_id node_after(const struct calls *calls, struct call *call) {
     struct caller *caller = call->caller;
     const node_id asked = call->asked;
     down_nodes_reconnect(caller, calls->cluster);
-    if (caller->route.kind == ROUTE_REPLICA) {
+    if (call->route->kind == ROUTE_REPLICA) {
         const node_id replica = replica_route_after(caller, calls->cluster, call->request.key, asked);
         if (replica != NODE_NONE) {
             return replica;
         }
     }
-    if (down_nodes_has(caller, asked)) {
+    if (is_marked(call, asked)) {
         const node_id other = down_nodes_replace(caller, calls->cluster, asked);
         return other != asked || caller->only_region != CONFIG_NO_REGION
                    ? other
-                   : route_again(&caller->route, asked, &call->tried);
+                   : route_again(call->route, asked, &call->tried);
     }
     /* By distance, it first passes the nodes that it has not tried, and then all. */
-    const uint32_t most = (caller->route.distances != NULL ? 2 : 1) * caller->route.count;
-    node_id next = route_again(&caller->route, asked, &call->tried);
-    for (uint32_t i = 1; i < most && is_avoided(calls, caller, next); i++) {
-        next = route_again(&caller->route, next, &call->tried);
+    const uint32_t most = (call->route->distances != NULL ? 2 : 1) * call->route->count;
+    node_id next = route_again(call->route, asked, &call->tried);
+    for (uint32_t i = 1; i < most && is_avoided(calls, call, next); i++) {
+        next = route_again(call->route, next, &call->tried);
     }
     return next;
 }
@@ -448,7 +478,7 @@ static void try_again(struct calls *calls, uint32_t slot) {
     call->state = CALL_WAITING;
     const bool may_be_lost =
         caller->policy->retries.nearest_again && call->reason == REASON_TIMEOUT && !down_nodes_has(caller, call->asked);
-    if (!is_aborted(call) && (!may_be_lost || !route_forgives_nearest(&caller->route, call->asked))) {
+    if (!is_aborted(call) && (!may_be_lost || !route_forgives_nearest(call->route, call->asked))) {
         call->asked = node_after(calls, call);
     }
     timer_arm(calls->world, &call->attempt, world_now(calls->world) + wait);
@@ -459,7 +489,7 @@ static void hedge(struct calls *calls, uint32_t slot) {
     struct call *call = calls->pool[slot];
     const struct call_policy *policy = call->caller->policy;
     call->is_hedged = true;
-    if (call->caller->route.count > 1 && limits_take_retry(call->caller->limits, policy)) {
+    if (call->route->count > 1 && limits_take_retry(call->caller->limits, policy)) {
         call->may_be_done = true;
         call->asked_before = call->asked;
         call->asked = node_after(calls, call);
@@ -523,14 +553,13 @@ void call_act(struct calls *calls, node_id endpoint, uint64_t name) {
  * that they have misled in many attempts asks each node in turn, in the second round of an attempt. */
 static void follow_redirect(struct calls *calls, uint32_t slot, const struct reply *reply) {
     struct call *call = calls->pool[slot];
-    struct caller *caller = call->caller;
     enum { MOST_CIRCLES = 10 };
-    const bool is_misled = call->had_hint && caller->route.circles >= MOST_CIRCLES;
-    const node_id hint = is_misled && call->hops >= caller->route.count ? NODE_NONE : reply->hint;
-    call->had_hint = call->had_hint || (hint != NODE_NONE && call->hops < caller->route.count);
-    node_id next = route_redirect(&caller->route, call->asked, hint, &call->tried);
-    if (next == NODE_NONE || ++call->hops > 2 * caller->route.count) {
-        caller->route.circles += call->had_hint && !is_misled;
+    const bool is_misled = call->had_hint && call->route->circles >= MOST_CIRCLES;
+    const node_id hint = is_misled && call->hops >= call->route->count ? NODE_NONE : reply->hint;
+    call->had_hint = call->had_hint || (hint != NODE_NONE && call->hops < call->route->count);
+    node_id next = route_redirect(call->route, call->asked, hint, &call->tried);
+    if (next == NODE_NONE || ++call->hops > 2 * call->route->count) {
+        call->route->circles += call->had_hint && !is_misled;
         call->reason = REASON_NO_LEADER;
         try_again(calls, slot);
         return;
@@ -543,15 +572,15 @@ static void succeed(struct calls *calls, uint32_t slot, const struct reply *repl
     struct call *call = calls->pool[slot];
     struct caller *caller = call->caller;
     caller->token = reply->token > caller->token ? reply->token : caller->token;
-    node_id by = reply->ask > 0 && route_learns(caller->route.kind) ? reply->ask - 1 : reply->from;
-    route_served(&caller->route, calls->arena, routed_key(calls, call), by);
+    node_id by = reply->ask > 0 && route_learns(call->route->kind) ? reply->ask - 1 : reply->from;
+    route_served(call->route, calls->arena, routed_key(calls, call), by);
     sim_time took = world_now(calls->world) - call->sent;
     bool is_of_last = reply->call == call_name(calls, slot); /* `sent` is the time of the last request */
-    if (is_of_last && (caller->route.fastest == 0 || took < caller->route.fastest)) {
-        caller->route.fastest = took;
+    if (is_of_last && (call->route->fastest == 0 || took < call->route->fastest)) {
+        call->route->fastest = took;
     }
     if (caller->oldest != caller->newest) { /* the success matters only if other open calls can still time out */
-        route_note_success(&caller->route, calls->arena, by, changes(call), world_now(calls->world));
+        route_note_success(call->route, calls->arena, by, changes(call), world_now(calls->world));
     }
     if (call->state == CALL_ASKING && call->is_hedged && call->asked_before != NODE_NONE) {
         bool is_first = reply->call != call_name(calls, slot);
@@ -598,7 +627,7 @@ void call_answered(struct calls *calls, node_id endpoint, const struct reply *re
         call->reason = reply->is_disconnected ? REASON_DOWN : reply->reason;
         note_failed(call, call->asked);
         /* A failure may mean that another node now serves the key. */
-        bool is_by_key = call->caller->route.kind == ROUTE_KEY;
+        bool is_by_key = call->route->kind == ROUTE_KEY;
         if (reply->is_disconnected || (is_by_key && reply->status == REPLY_FAIL)) {
             note_unanswered(calls, call, reply->is_disconnected);
         }
@@ -644,27 +673,28 @@ static node_id choose_first_node(const struct calls *calls, const struct call *c
     const uint64_t key = routed_key(calls, call), chance = world_key(calls->world, caller->route_key);
     const uint64_t number = caller->route_draws++;
     if (number == 0 && caller->policy->knows_leader) {
-        learn_first_leader(calls, &caller->route);
+        learn_first_leader(calls, caller->write_route != NULL ? caller->write_route : &caller->route);
     }
     down_nodes_reconnect(caller, calls->cluster);
-    if (caller->route.kind == ROUTE_REPLICA) {
+    if (call->route->kind == ROUTE_REPLICA) {
         const node_id replica = replica_route_first(caller, calls->cluster, key, draw_at(chance, number));
         if (replica != NODE_NONE) {
             return replica;
         }
     }
-    route_return_to_library(&caller->route, calls->cluster);
-    node_id node = route_first(&caller->route, key, chance, number);
+    route_return_to_library(call->route, calls->cluster);
+    node_id node = route_first(call->route, key, chance, number);
     if (caller->policy->writes_near > 0 && changes(call)) {
         const node_id store = cluster_system(calls->cluster, caller->policy->writes_near - 1)->first_node;
-        node = route_nearest_to(&caller->route, calls->cluster, store);
+        node = route_nearest_to(call->route, calls->cluster, store);
     }
-    return is_avoided(calls, caller, node) ? down_nodes_replace(caller, calls->cluster, node) : node;
+    return is_avoided(calls, call, node) ? down_nodes_replace(caller, calls->cluster, node) : node;
 }
 
-void call_begin(struct calls *calls, uint32_t slot, sim_time deadline, node_id first) {
+static void open_call(struct calls *calls, uint32_t slot, sim_time deadline, node_id first) {
     struct call *call = calls->pool[slot];
     struct caller *caller = call->caller;
+    call->route = caller->write_route != NULL && changes(call) ? caller->write_route : &caller->route;
     call->tries = 1;
     call->tried = 0;
     call->hops = call->attempts = 0;
@@ -679,7 +709,22 @@ void call_begin(struct calls *calls, uint32_t slot, sim_time deadline, node_id f
     if (call->has_deadline) {
         timer_arm(calls->world, &call->deadline, deadline);
     }
+}
+
+void call_begin(struct calls *calls, uint32_t slot, sim_time deadline, node_id first) {
+    open_call(calls, slot, deadline, first);
     begin_try(calls, slot);
+}
+
+void call_begin_after(struct calls *calls, uint32_t slot, sim_time deadline, sim_time wait) {
+    struct call *call = calls->pool[slot];
+    assert(deadline != SIM_NEVER || wait != SIM_NEVER);
+    open_call(calls, slot, deadline, NODE_NONE);
+    call->state = CALL_WAITING;
+    call->asked_before = NODE_NONE;
+    if (wait != SIM_NEVER) {
+        timer_arm(calls->world, &call->attempt, world_now(calls->world) + wait);
+    }
 }
 
 /* ---- All calls ---- */

@@ -12,6 +12,7 @@
 #include "sim/caller/route.h"
 
 struct call;
+struct calls;
 
 /* The owner of calls: all clients together, or all nodes. */
 struct call_owner {
@@ -34,6 +35,7 @@ struct caller {
     const struct call_policy *policy;
     struct limits *limits; /* the owner decides which callers share these limits */
     struct route route;
+    struct route *write_route; /* with `writes_to_leader`; otherwise NULL */
     node_id endpoint;
     uint32_t oldest_named; /* first open call with `is_named`, by slot; UINT32_MAX: none */
     uint64_t route_key, backoff_key, route_draws, backoffs;
@@ -50,6 +52,9 @@ struct caller {
 
 void caller_init(struct caller *caller, const struct cluster *cluster, const struct call_policy *policy,
                  uint32_t system, node_id endpoint, uint32_t index);
+/* From now on it calls from the endpoint of `host`, and keeps its session. If both have one policy and one system, it
+ * also knows what `host` has learnt. Its open calls end. */
+void caller_move(struct calls *calls, struct caller *caller, const struct caller *host);
 
 enum call_state {
     CALL_FREE,
@@ -65,6 +70,7 @@ struct call {
      * call. */
     struct timer deadline, attempt;
     struct caller *caller;
+    struct route *route;    /* one of the caller's; set when the call begins */
     struct request request; /* without `from` and `call`, which each attempt fills in */
     uint32_t index;         /* set by the owner; part of the attempt's id, which identifies late replies */
     uint32_t number;        /* number of the attempt; also part of its id */
@@ -89,8 +95,6 @@ struct call {
     uint64_t tag;  /* free for the owner's use */
 };
 
-struct calls;
-
 struct calls *calls_new(struct cluster *cluster);
 void calls_change(struct calls *calls); /* call it after the cluster's configuration has changed */
 struct cluster *calls_cluster(const struct calls *calls);
@@ -103,6 +107,8 @@ uint32_t call_take(struct calls *calls, struct caller *caller);  /* returns a sl
 void call_plan(struct calls *calls, uint32_t slot, sim_time at); /* calls owner->due at that time */
 /* The slot's request, index and is_named must be set. `first`: the node to call first; NODE_NONE: the route chooses. */
 void call_begin(struct calls *calls, uint32_t slot, sim_time deadline, node_id first);
+/* The same, but the first request is sent after `wait`; SIM_NEVER: none is, and the call fails at its deadline. */
+void call_begin_after(struct calls *calls, uint32_t slot, sim_time deadline, sim_time wait);
 /* Ends a call whose outcome no longer matters. Frees the slot, and may notify the nodes that were called. */
 void call_drop(struct calls *calls, uint32_t slot);
 /* Frees the slot of a call whose caller crashed and lost its state. */

@@ -25,6 +25,10 @@ uint64_t caller_digest(const struct calls *calls, const struct caller *caller) {
     if (caller->route.count / 2 > 1) { /* otherwise, it never skips a node */
         hash = hash_add(hash_add(hash, caller->route.silent), caller->route.skipped);
     }
+    if (caller->write_route != NULL) {
+        const struct route *it = caller->write_route;
+        hash = hash_add(hash_add(hash_add(hash_add(hash, it->preferred), it->silent), it->skipped), it->silent_nodes);
+    }
     if (caller->route.silent_nodes != 0) {
         hash = hash_add(hash, caller->route.silent_nodes);
     }

@@ -62,7 +62,7 @@ void down_nodes_note_reply(struct caller *caller, node_id node) {
 void down_nodes_suspect(const struct call *call, const struct cluster *cluster, bool is_refused) {
     struct caller *caller = call->caller;
     const struct call_policy *policy = caller->policy;
-    const struct route *route = &caller->route;
+    const struct route *route = call->route;
     const node_id node = call->asked;
     if (policy->avoid_down == 0 || route_learns(route->kind) || node - route->first >= route->count) {
         return;

@@ -45,12 +45,13 @@ struct call_policy {
     sim_time hedge; /* how long to wait for a reply before also calling a second node; 0: never */
     /* The time between attempts to connect to a node that is down (down_nodes.h); 0: none is avoided. */
     sim_time avoid_down;
-    sim_time avoid_after; /* how long a node must be silent before it counts as down; may be SIM_NEVER */
-    bool local_only;      /* the caller uses only the nodes of one region: that of its nearest node */
-    bool by_distance;     /* after a failure, regions and latencies choose the next node, and not its number */
-    bool knows_leader;    /* the route "leader" begins at the leader, or at the last one before any fault */
-    bool takes_turns;     /* callers share equally near nodes evenly, even if these serve in no time */
-    uint32_t writes_near; /* 1 + the index of a system: writes begin at the node nearest to its first one; 0: none */
+    sim_time avoid_after;  /* how long a node must be silent before it counts as down; may be SIM_NEVER */
+    bool local_only;       /* the caller uses only the nodes of one region: that of its nearest node */
+    bool by_distance;      /* after a failure, regions and latencies choose the next node, and not its number */
+    bool writes_to_leader; /* with ROUTE_NEAREST: requests that change data have the route "leader" */
+    bool knows_leader;     /* the route "leader" begins at the leader, or at the last one before any fault */
+    bool takes_turns;      /* callers share equally near nodes evenly, even if these serve in no time */
+    uint32_t writes_near;  /* 1 + the index of a system: writes begin at the node nearest to its first one; 0: none */
     struct breaker_config breaker;
     uint32_t pool;             /* maximum concurrent attempts; further ones wait; 0: no limit */
     bool cancels;              /* notifies nodes when their reply is no longer needed */

@@ -3,6 +3,7 @@
  * seconds, so a verdict is the same on every machine. */
 #include "sim/evaluate/evaluation.h"
 
+#include "sim/analysis/analysis.h"
 #include "sim/analysis/load/backlog_trend.h"
 #include "sim/base/interrupt.h"
 #include "sim/base/range.h"
@@ -22,7 +23,7 @@ enum rerun_budget {
     BUDGET_NONE         /* the user has asked for what only this rerun can show */
 };
 
-enum ending { JUDGED, MEASURED, BACKLOGS_WATCHED };
+enum ending { JUDGED, MEASURED, ANALYSED, BACKLOGS_WATCHED };
 
 static const struct policy {
     enum rerun_budget budget;
@@ -38,6 +39,8 @@ static const struct policy {
     [RERUN_SCENARIO] = {BUDGET_SHARED, JUDGED, .streams = true},
     [RERUN_QUIET_END] = {BUDGET_DECIDING, JUDGED, .streams = false},
     [RERUN_AFTER_LOSS] = {BUDGET_NONE, MEASURED, .keeps_expectations = true},
+    [RERUN_RECOVERY] = {BUDGET_NONE, ANALYSED, .keeps_expectations = true, .streams = true},
+    [RERUN_WITHOUT_LOSS] = {BUDGET_NONE, MEASURED, .keeps_expectations = true},
     [RERUN_READ_BACK] = {BUDGET_NONE, MEASURED, .keeps_expectations = true},
     [RERUN_FRESH_CLUSTER] = {BUDGET_NONE, JUDGED, .catches_assertions = true},
     [RERUN_LONGER_LOAD] = {BUDGET_LONGER_LOAD, BACKLOGS_WATCHED, .streams = true},
@@ -132,8 +135,9 @@ static struct run_options options_of(const struct run *run, const struct rerun *
                                   .linear_steps = run->options.linear_steps,
                                   .watch = rerun->watch,
                                   .watch_context = rerun->watcher,
-                                  .catches_assertions = policy->ending == MEASURED ? run->options.catches_assertions
-                                                                                   : policy->catches_assertions};
+                                  .catches_assertions = policy->ending == MEASURED || policy->ending == ANALYSED
+                                                            ? run->options.catches_assertions
+                                                            : policy->catches_assertions};
     options.checks |= rerun->change == RERUN_OTHER_SEED ? CHECKS_DEFER_SOMETIMES : 0;
     options.checks |= is_setting ? run->options.checks & (CHECKS_DEFER_SOMETIMES | CHECKS_TRADE_OFFS) : 0;
     if (rerun->change ==
@@ -176,6 +180,10 @@ static bool measure(struct run *other, const struct rerun *rerun, void *answer) 
     run_stop_judging(other);
     run_until(other, other->scenario->duration);
     run_finish_measures(other);
+    if (run_is_whole(other) && other->analysis != nullptr) {
+        analysis_take_run(other->analysis);
+        analysis_end(other->analysis);
+    }
     if (run_is_whole(other)) {
         rerun->read(other, rerun, answer);
     }
@@ -210,14 +218,15 @@ static enum rerun_end execute(struct evaluation *evaluation, const struct rerun 
         scenario->is_changed = false;
     }
     const struct run_options options = options_of(evaluation->run, rerun, &allowance);
-    struct run *other =
-        evaluation_begin(scenario, &options, rerun->plan != nullptr ? rerun->plan : &evaluation_of_rows);
-    const bool has_answer = policy->ending == JUDGED     ? judge(other, rerun, answer)
-                            : policy->ending == MEASURED ? measure(other, rerun, answer)
-                                                         : watch_backlogs(other, rerun, answer);
+    const struct evaluation_plan usual = {.skips_findings = policy->ending != ANALYSED, .control = CONTROL_NEVER};
+    struct run *other = evaluation_begin(scenario, &options, rerun->plan != nullptr ? rerun->plan : &usual);
+    const bool has_answer = policy->ending == JUDGED             ? judge(other, rerun, answer)
+                            : policy->ending == BACKLOGS_WATCHED ? watch_backlogs(other, rerun, answer)
+                                                                 : measure(other, rerun, answer);
     const uint64_t events = world_events(other->world);
     const bool is_interrupted = interrupt_is_asked() || (other->was_stopped && rerun->change == RERUN_UNCHANGED);
     spend(evaluation->spending, policy->budget, events);
+    evaluation->run->result->further_events += events + other->result->further_events;
     run_free(other);
     if (has_answer || is_interrupted) {
         return has_answer ? RERUN_RAN : RERUN_INTERRUPTED;

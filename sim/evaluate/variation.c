@@ -36,9 +36,18 @@ static void go_on_longer(struct variation *variation, sim_time longer) {
     struct scenario *scenario = &variation->scenario;
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
         struct workload_config *it = &variation->workloads[i];
-        it->until += it->until >= workload_usual_end(it, scenario->duration) ? longer : 0;
+        if (it->until >= workload_usual_end(it, scenario->duration)) {
+            it->until += longer;
+            it->probes.tail += longer;
+        }
     }
     scenario->duration += longer;
+}
+
+static void keep_real_load(struct variation *variation) {
+    for (uint32_t i = 0; i < variation->scenario.workload_count; i++) {
+        variation->workloads[i].probes.real_load = REAL_LOAD_ALWAYS;
+    }
 }
 
 /* The reads follow the duration. A read may fail, so each key has several. */
@@ -203,6 +212,15 @@ static bool apply_change(struct variation *variation, const struct run *run, con
         [[fallthrough]];
     case RERUN_CLIENTS_STOP:
         stop_clients(variation, rerun->at);
+        return true;
+    case RERUN_WITHOUT_LOSS:
+        scenario->fault_count = 0;
+        [[fallthrough]];
+    case RERUN_RECOVERY:
+        go_on_longer(variation, rerun->longer);
+        if (rerun->at_real_load) {
+            keep_real_load(variation);
+        }
         return true;
     case RERUN_READ_BACK:
         stop_clients(variation, rerun->at);

@@ -1,5 +1,6 @@
 #include "sim/judge/checks.h"
 
+#include "sim/base/memory.h"
 #include "sim/check/additions.h"
 #include "sim/check/programs.h"
 #include "sim/check/progress/speed.h"
@@ -15,8 +16,10 @@
 #include "sim/run/checks/chosen.h"
 #include "sim/run/checks/claimed.h"
 #include "sim/run/planner.h"
+#include "sim/scenario/cases.h"
 
 #include <assert.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* ---- Rows ---- */
@@ -141,6 +144,44 @@ static bool measure_fresh_cluster(const void *run, uint32_t number, struct speed
     return run_again(run, &fresh, sample) == RERUN_RAN;
 }
 
+/* In a test of a loss: how old a write may be that it destroys. Without a limit, any may be lost. */
+static sim_time find_allowed_loss(const struct scenario *scenario) {
+    sim_time allowed = 0;
+    for (uint32_t i = 0; i < scenario->expectation_count; i++) {
+        if (expectation_is_rpo(&scenario->expectations[i])) {
+            return (sim_time)(scenario->expectations[i].high * 1e9);
+        }
+        allowed = expectation_is_rto(&scenario->expectations[i]) ? SIM_NEVER : allowed;
+    }
+    return allowed;
+}
+
+/* A write that the limit on the RPO allows to be lost must not count twice. So it may or may not have happened, and
+ * the reads that could have seen it are left out. */
+static void forgive_loss(const struct run *run, struct check_question question, struct run_check *row) {
+    const struct probes_config *probes = &run->scenario->workloads[question.workload].probes;
+    const sim_time allowed = probes->are_sent && probes->loss != SIM_NEVER ? find_allowed_loss(run->scenario) : 0;
+    if (allowed == 0) {
+        return;
+    }
+    struct history history = *question.history;
+    history.operations = memory_new(history.count + (size_t)1, sizeof *history.operations);
+    for (uint32_t i = 0; i < history.count; i++) {
+        struct operation *it = &history.operations[i];
+        *it = question.history->operations[i];
+        if (it->outcome == OUTCOME_OK && it->invoked < probes->loss && probes->loss - it->completed <= allowed) {
+            it->outcome = it->kind == OP_READ ? OUTCOME_FAIL : OUTCOME_INFO;
+        }
+    }
+    struct check_memory *memory = memory_new(1, sizeof *memory);
+    question.history = &history;
+    question.memory = memory;
+    row->result = (struct check_result){.at = -1};
+    question.check->judge(&question, &row->result);
+    free(memory);
+    free(history.operations);
+}
+
 bool checks_ask(const struct run *run, const struct check_question *question, struct run_check *row) {
     const struct check *check = question->check;
     if (check->owner == CHECK_OF_DATA && run->data.is_unclear[question->workload]) {
@@ -160,6 +201,9 @@ bool checks_ask(const struct run *run, const struct check_question *question, st
     }
     if (text_is_same(check->name, "no-lost-writes")) {
         hidden_loss_judge(run, row);
+    } else if (row->result.verdict == VERDICT_VIOLATED && check->owner == CHECK_OF_DATA &&
+               cases_keep_check(check->name)) {
+        forgive_loss(run, asked, row);
     }
     evidence_weigh_check(run, question, row);
     return true;

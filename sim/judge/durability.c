@@ -4,6 +4,7 @@
 #include "sim/analysis/survival/survival.h"
 #include "sim/base/memory.h"
 #include "sim/check/data/timelines.h"
+#include "sim/judge/aftermath.h"
 #include "sim/judge/measurement.h"
 #include "sim/load/judged.h"
 #include "sim/measure/clients/loss.h"
@@ -16,15 +17,10 @@
 #include <math.h>
 #include <stdlib.h>
 
-/* A recovery counts if the run goes on for half as long again. */
-static constexpr double watch_factor = 1.5;
-/* A system that has not recovered by itself after this time, or after its own limit of progress, never will. */
-static constexpr sim_time usual_longest_watch = 120 * SIM_SECOND;
-
 /* `reason` tells of the measured time, which is `low_s`. */
 static struct run_expectation by_time(const struct run *run, const struct expectation *limit, double low_s,
                                       double high_s, struct reason reason) {
-    struct measurement figure = {true, low_s, bounds_exactly(low_s)};
+    struct measurement figure = {true, low_s, .bounds = bounds_exactly(low_s)};
     bounds_widen(&figure.bounds, high_s, reason);
     measurement_add_gaps(run, limit, &figure);
     struct run_expectation row = row_of_figure(limit, low_s, figure.bounds);
@@ -50,33 +46,36 @@ bool reason_is_loss_of_all_copies(const struct reason *reason) {
 
 /* ---- RTO ---- */
 
-static bool is_recovered(const struct loss_recovery *recovery) {
-    return recovery->time != SIM_NEVER && watch_factor * (double)recovery->time <= (double)recovery->watched;
+static struct reason about_group(const struct run *run, enum reason_code code, const struct request_group *group) {
+    const struct scenario *scenario = run->scenario;
+    return (struct reason){
+        code,
+        .names = {group->place != CONFIG_NO_REGION ? region_place(&scenario->network, group->place) : nullptr,
+                  group->endpoint > 0 ? scenario->services.endpoints[group->endpoint - 1] : nullptr},
+        .operation = (enum operation_kind)group->kind};
 }
 
-/* The longest watch ends in time for a recovery at the limit of progress. */
-static sim_time longest_watch(const struct scenario *scenario) {
-    const sim_time own = (sim_time)(watch_factor * (double)run_progress_limit(scenario));
-    return own > usual_longest_watch ? own : usual_longest_watch;
-}
-
-static void read_recovery(const struct run *longer, const struct rerun *, void *recovery) {
-    *(struct loss_recovery *)recovery = loss_recovery(longer->measures);
-}
-
-/* Asks for longer and longer runs, until it is clear whether the clients are served again. False: it stays unclear. */
-static bool watch_recovery(const struct run *run, struct loss_recovery *recovery) {
-    *recovery = loss_recovery(run->measures);
-    const sim_time longest = longest_watch(run->scenario), first = recovery->watched;
-    while (recovery->is_known && !is_recovered(recovery) && recovery->watched < longest) {
-        const sim_time watched = recovery->watched;
-        const sim_time next = watched > 0 && 4 * watched < longest / 2 ? 4 * watched : longest;
-        const struct rerun longer = {RERUN_AFTER_LOSS, .at = SIM_NEVER, .longer = next - first, .read = read_recovery};
-        if (run_again(run, &longer, recovery) != RERUN_RAN || recovery->watched <= watched) {
-            return false;
-        }
+/* A time that only the gaps between requests, or an assumption, put over the limit is no violation. */
+static struct run_expectation judge_time(const struct run *run, const struct expectation *limit,
+                                         const struct loss_recovery *recovery) {
+    struct reason reason = about_group(run, REASON_RECOVERS, &recovery->slowest);
+    reason.times[0] = recovery->time;
+    const double time_s = (double)recovery->time / 1e9;
+    const struct run_expectation row = by_time(run, limit, time_s, time_s, reason);
+    struct bounds bounds = row.bounds;
+    if (row.verdict == VERDICT_VIOLATED && expectation_allows(limit, (double)recovery->without_reconnect / 1e9)) {
+        bounds_widen(&bounds, (double)recovery->without_reconnect / 1e9,
+                     (struct reason){REASON_RECONNECT_ASSUMED, .times = {USUAL_RECONNECT}});
+    } else if (row.verdict == VERDICT_VIOLATED && expectation_allows(limit, (double)recovery->between_requests / 1e9)) {
+        bounds_widen(&bounds, (double)recovery->between_requests / 1e9,
+                     (struct reason){.code = REASON_REQUESTS_TOO_RARE});
+    } else if (row.verdict == VERDICT_HOLDS && recovery->has_untried) {
+        return row_inconclusive((struct run_expectation){.expectation = limit},
+                                about_group(run, REASON_KIND_UNTRIED, &recovery->untried));
+    } else {
+        return row;
     }
-    return true;
+    return row_of_figure(limit, time_s, bounds);
 }
 
 static struct run_expectation judge_rto(const struct run *run, struct run_expectation row) {
@@ -84,23 +83,25 @@ static struct run_expectation judge_rto(const struct run *run, struct run_expect
     if (damage.bare_keys > 0) {
         return without_copies(run, row, &damage);
     }
-    struct loss_recovery recovery;
-    const bool is_clear = watch_recovery(run, &recovery);
-    if (!recovery.is_known || !is_clear) {
-        return row_inconclusive(
-            row, (struct reason){.code = recovery.is_known ? REASON_CLIENTS_STOP_EARLY : REASON_NO_REQUEST_AFTER_LOSS});
+    const struct aftermath *aftermath = aftermath_of(run);
+    const struct loss_recovery *recovery = &aftermath->recovery;
+    if (recovery->is_unserved) {
+        return row_inconclusive(row, (struct reason){.code = REASON_UNSERVED_BEFORE_LOSS});
     }
-    const char *place =
-        recovery.place != CONFIG_NO_REGION ? region_place(&run->scenario->network, recovery.place) : nullptr;
-    if (is_recovered(&recovery)) {
-        const double time_s = (double)recovery.time / 1e9;
-        return by_time(
-            run, row.expectation, time_s, time_s,
-            (struct reason){REASON_RECOVERS, .times = {recovery.time}, .names = {place}, .operation = recovery.kind});
+    if (!recovery->is_known || !aftermath->is_clear) {
+        return row_inconclusive(row, (struct reason){.code = recovery->is_known ? REASON_CLIENTS_STOP_EARLY
+                                                                                : REASON_NO_REQUEST_AFTER_LOSS});
     }
-    return endlessly(run, row.expectation,
-                     (struct reason){REASON_NEVER_RECOVERS, .figures = {recovery.troubled_share},
-                                     .times = {recovery.watched}, .names = {place}, .operation = recovery.kind});
+    if (aftermath->is_recovered) {
+        return aftermath->has_backlog
+                   ? endlessly(run, row.expectation, (struct reason){.code = REASON_BACKLOG_AFTER_LOSS})
+                   : judge_time(run, row.expectation, recovery);
+    }
+    struct reason reason = about_group(
+        run, aftermath->is_repeated ? REASON_OVERLOADED_AFTER_LOSS : REASON_NEVER_RECOVERS, &recovery->slowest);
+    reason.figures[0] = recovery->troubled_share;
+    reason.times[0] = recovery->watched;
+    return endlessly(run, row.expectation, reason);
 }
 
 /* ---- RPO ---- */
@@ -226,11 +227,23 @@ static bool has_feed(const struct scenario *scenario) {
     return false;
 }
 
+static bool has_only_registers(const struct scenario *scenario) {
+    bool has = true;
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        has &= workload_kinds[scenario->workloads[i].kind].family == FAMILY_REGISTERS &&
+               scenario->workloads[i].lifetime == 0;
+    }
+    return has;
+}
+
 /* The worse of the run's own damage, and of that without later writes. */
 static struct loss_damage find_damage(const struct run *run, struct loss_damage damage) {
+    if (damage.is_known && has_only_registers(run->scenario) && !loss_is_overwritten(run->measures)) {
+        return damage;
+    }
     struct loss_damage quiet = damage_without_later_writes(run, 0);
     if (!quiet.is_known && quiet.writes == 0) { /* a new leader may need more time */
-        quiet = damage_without_later_writes(run, longest_watch(run->scenario));
+        quiet = damage_without_later_writes(run, aftermath_longest_watch(run->scenario));
     }
     if (!quiet.is_known && quiet.writes == 0) {
         quiet = read_back(run);
@@ -239,8 +252,8 @@ static struct loss_damage find_damage(const struct run *run, struct loss_damage 
     damage.writes = quiet.writes > damage.writes ? quiet.writes : damage.writes;
     damage.age = quiet.age > damage.age ? quiet.age : damage.age;
     if (damage.is_known && has_feed(run->scenario)) {
-        struct loss_recovery recovery; /* a store that has not failed over has not lost its last posts yet */
-        damage.is_known = watch_recovery(run, &recovery) && is_recovered(&recovery);
+        /* A store that has not failed over has not lost its last posts yet. */
+        damage.is_known = aftermath_of(run)->is_clear && aftermath_of(run)->is_recovered;
     }
     return damage;
 }
@@ -272,6 +285,9 @@ struct run_expectation durability_judge(const struct run *run, struct run_expect
     }
     if (run->was_stopped || world_is_stopped(run->world)) {
         return row_inconclusive(row, (struct reason){.code = REASON_STOPPED});
+    }
+    if (aftermath_awaits_analysis(run)) {
+        return row_inconclusive(row, (struct reason){});
     }
     assert(expectation_is_rto(row.expectation) || expectation_is_rpo(row.expectation));
     return expectation_is_rto(row.expectation) ? judge_rto(run, row) : judge_rpo(run, row);

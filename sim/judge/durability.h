@@ -1,6 +1,6 @@
 /* Judges limits on loss.rto and loss.rpo. One run often cannot decide them, so it asks for reruns: for longer, if its
  * clients are not served again in good time; and with clients that stop at the loss, so that no later write hides a
- * lost one. These answer with a struct loss_recovery or a struct loss_damage. */
+ * lost one. These answer with a struct aftermath or a struct loss_damage. */
 #ifndef SIM_JUDGE_DURABILITY_H
 #define SIM_JUDGE_DURABILITY_H
 

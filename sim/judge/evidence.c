@@ -120,6 +120,10 @@ static struct reason find_lack(const struct run *run, const struct run_expectati
 }
 
 struct run_expectation evidence_weigh_expectation(const struct run *run, struct run_expectation row) {
+    if (run->scenario->loses_too_much && row.verdict == VERDICT_VIOLATED) {
+        return row_inconclusive((struct run_expectation){.expectation = row.expectation},
+                                (struct reason){.code = REASON_LOSES_TOO_MUCH});
+    }
     const bool wants_check = row.expectation->kind == EXPECT_CHECK && !row.expectation->is_violated;
     if (wants_check) {
         const struct reason lack = find_lack(run, &row);
@@ -158,6 +162,21 @@ static bool outlives_product(struct run *run) {
     return is_outlived;
 }
 
+static struct reason find_overloaded_server(const struct run *run) {
+    const struct scenario *scenario = run->scenario;
+    for (const struct server_config *it = scenario->servers; it < scenario->servers + scenario->server_count; it++) {
+        double share = 0;
+        for (uint32_t i = 0; i < it->node_count && it->node_count > 1; i++) {
+            share += cluster_queue(run->cluster, it->nodes[i]).utilisation;
+        }
+        if (share > 1) {
+            return (struct reason){REASON_SERVER_OVERLOADED, .figures = {share},
+                                   .names = {cluster_name(run->cluster, it->nodes[0])}};
+        }
+    }
+    return (struct reason){};
+}
+
 struct reason evidence_weigh_run(struct run *run) {
     if (outlives_product(run)) {
         return (struct reason){.code = REASON_OUTLIVES_PRODUCT};
@@ -165,5 +184,5 @@ struct reason evidence_weigh_run(struct run *run) {
     if (evidence_has_dropped_setting(run)) {
         return (struct reason){REASON_SETTING_DROPPED, .names = {run->scenario->dropped}};
     }
-    return (struct reason){.code = outside_has_given_up(run->cluster) ? REASON_STOPPED : REASON_NONE};
+    return outside_has_given_up(run->cluster) ? (struct reason){.code = REASON_STOPPED} : find_overloaded_server(run);
 }

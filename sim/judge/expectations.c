@@ -1,6 +1,7 @@
 #include "sim/judge/expectations.h"
 
 #include "sim/analysis/service/unserved.h"
+#include "sim/judge/aftermath.h"
 #include "sim/judge/checks.h"
 #include "sim/judge/durability.h"
 #include "sim/judge/effects.h"
@@ -8,6 +9,7 @@
 #include "sim/judge/measurement.h"
 #include "sim/judge/pacelc.h"
 #include "sim/judge/residency.h"
+#include "sim/measure/clients/loss.h"
 #include "sim/measure/cut_off.h"
 #include "sim/measure/metric_name.h"
 #include "sim/run/script/review.h"
@@ -25,17 +27,36 @@ static bool lacks_inputs(const struct run *run, const char *name) {
            inputs == 0;
 }
 
+static bool lacks_prices(const struct scenario *scenario) {
+    bool lacks = false;
+    for (uint32_t i = 0; i < scenario->system_count && scenario->tariffs != nullptr; i++) {
+        lacks |= scenario->tariffs[i].lacks_prices;
+    }
+    return lacks;
+}
+
 static struct run_expectation judge_metric(const struct run *run, struct run_expectation row) {
     const struct expectation *limit = row.expectation;
     if (limit->is_vacuous) {
         return row_inconclusive(row, (struct reason){.code = REASON_TABLE_NEVER_CHANGES});
     }
-    const struct measurement figure = measurement_of_limit(run, limit, WIDEN_ALL);
+    if (metric_is_cost(limit->subject) && lacks_prices(run->scenario)) {
+        return row_inconclusive(row, (struct reason){.code = REASON_NO_PRICE_OF_REQUESTS});
+    }
+    const bool has_loss = limit->is_after_loss && loss_moment(run->measures) != SIM_NEVER;
+    if (limit->is_after_loss && (!has_loss || aftermath_awaits_analysis(run))) {
+        return row_inconclusive(row, (struct reason){.code = REASON_NO_FAULT});
+    }
+    const struct measurement figure = has_loss && run_is_whole(run)
+                                          ? aftermath_of(run)->figures[limit - run->scenario->expectations]
+                                          : measurement_of_limit(run, limit, WIDEN_ALL);
     if (figure.value == 0 && lacks_inputs(run, limit->subject)) {
         return row_inconclusive(row, (struct reason){.code = REASON_NO_INPUTS});
     }
-    return figure.is_known ? row_of_figure(limit, figure.value, figure.bounds)
-                           : row_inconclusive(row, (struct reason){.code = REASON_NO_SAMPLES});
+    row = figure.is_known ? row_of_figure(limit, figure.value, figure.bounds)
+                          : row_inconclusive(row, (struct reason){.code = REASON_NO_SAMPLES});
+    row.clients = figure.clients;
+    return row;
 }
 
 static struct run_expectation judge_fault(const struct run *run, struct run_expectation row) {
@@ -147,9 +168,13 @@ void expectations_judge(struct run *run) {
 void expectations_judge_by_table(struct run *run) {
     for (uint32_t i = 0; i < run->result->expectation_count; i++) {
         struct run_expectation *row = &run->result->expectations[i];
-        if (limit_is_on_short_outages(run->scenario, row->expectation) || limit_is_on_uptime(row->expectation)) {
-            *row = judge_expectation(run, row->expectation);
-        } else if (expectation_is_rpo(row->expectation)) {
+        const struct expectation *limit = row->expectation;
+        const bool has_waited = aftermath_needs_analysis(run->scenario) &&
+                                (expectation_is_rto(limit) || expectation_is_rpo(limit) || limit->is_after_loss);
+        if (has_waited || limit_is_on_short_outages(run->scenario, limit) || limit_is_on_uptime(limit)) {
+            *row = judge_expectation(run, limit);
+        }
+        if (expectation_is_rpo(limit)) {
             *row = durability_judge_by_table(run, *row);
         }
     }

@@ -14,6 +14,7 @@
 #include "sim/measure/metric_name.h"
 #include "sim/run/checks/claimed.h"
 #include "sim/scenario/model_traits.h"
+#include "sim/scenario/places/region_names.h"
 
 #include <math.h>
 #include <stdcountof.h>
@@ -275,10 +276,53 @@ static struct measurement measure(const struct run *run, const struct expectatio
     return it.figure;
 }
 
+struct expectation limit_for_clients(const struct run *run, const struct expectation *limit, const char *clients) {
+    const struct network_config *network = &run->scenario->network;
+    struct expectation narrow = *limit;
+    if (clients != nullptr) {
+        bool *marks = arena_alloc(world_state(run->world), network->region_count * sizeof *marks);
+        const uint32_t region = region_index(network, clients);
+        for (uint32_t place = 0; place < network->region_count; place++) {
+            marks[place] = network_is_within(network, place, region);
+        }
+        narrow.scope.places = marks;
+        narrow.clients = clients;
+        narrow.is_for_each = false;
+    }
+    return narrow;
+}
+
+/* By the verdict, and then by the value. A region without samples is inconclusive. */
+static bool is_worse(const struct measurement *one, const struct measurement *other, const struct expectation *limit) {
+    static const int ranks[] = {[VERDICT_HOLDS] = 0, [VERDICT_INCONCLUSIVE] = 1, [VERDICT_VIOLATED] = 2};
+    const int lead = ranks[one->is_known ? bounds_verdict(&one->bounds, limit) : VERDICT_INCONCLUSIVE] -
+                     ranks[other->is_known ? bounds_verdict(&other->bounds, limit) : VERDICT_INCONCLUSIVE];
+    return lead != 0 ? lead > 0 : limit->has_high ? one->value > other->value : one->value < other->value;
+}
+
+static struct measurement measure_each(const struct run *run, const struct expectation *limit, unsigned causes) {
+    const struct network_config *network = &run->scenario->network;
+    struct measurement worst = {};
+    for (uint32_t region = 0; region < network->region_count; region++) {
+        if (network_region_of(network, region) == region && limit->scope.places[region]) {
+            const struct expectation narrow = limit_for_clients(run, limit, network->regions[region]);
+            const struct measurement figure = measurement_of_limit(run, &narrow, causes);
+            if (worst.clients == nullptr || is_worse(&figure, &worst, limit)) {
+                worst = figure;
+                worst.clients = narrow.clients;
+            }
+        }
+    }
+    return worst;
+}
+
 struct measurement measurement_of_limit(const struct run *run, const struct expectation *limit, unsigned causes) {
     struct window own;
     struct interval interval;
     const struct window *window = run_expectation_window(run, limit, &own, &interval);
+    if (limit->is_for_each) {
+        return measure_each(run, limit, causes);
+    }
     return window != nullptr ? measure(run, limit, window, limit->is_effect ? 0 : causes) : (struct measurement){};
 }
 

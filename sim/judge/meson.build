@@ -1,4 +1,5 @@
 sources = [
+  'aftermath.c',
   'bounds.c',
   'checks.c',
   'claim_scope.c',

@@ -60,6 +60,7 @@ enum reason_code {
     /* ---- Limits on metrics, and the ends of their figures ---- */
     REASON_NO_SAMPLES,
     REASON_NO_INPUTS,
+    REASON_NO_PRICE_OF_REQUESTS,
     REASON_TABLE_NEVER_CHANGES,
     REASON_FAILURES_ARE_SLOWER, /* figures[0] is their share */
     REASON_STALENESS_UNKNOWN,
@@ -84,9 +85,17 @@ enum reason_code {
     REASON_NO_COPY_OF_SOME_DATA,
     REASON_NO_REQUEST_AFTER_LOSS,
     REASON_CLIENTS_STOP_EARLY,
-    REASON_RECOVERS,       /* requests of `operation`, from the place names[0] or nullptr, after times[0] */
+    REASON_UNSERVED_BEFORE_LOSS,
+    REASON_KIND_UNTRIED,   /* requests of `operation`, from the place names[0], to the endpoint names[1]; both may be
+                              nullptr */
+    REASON_RECOVERS,       /* such requests, after times[0] */
     REASON_NEVER_RECOVERS, /* of these, the share figures[0] is troubled within times[0] */
-    REASON_WRITES_LOST,    /* figures[0] */
+    REASON_OVERLOADED_AFTER_LOSS, /* likewise, although probes alone are served */
+    REASON_BACKLOG_AFTER_LOSS,
+    REASON_RECONNECT_ASSUMED, /* as times[0] */
+    REASON_REQUESTS_TOO_RARE,
+    REASON_LOSES_TOO_MUCH,
+    REASON_WRITES_LOST, /* figures[0] */
     REASON_WRITES_LOST_OF_UNKNOWN_AGE,
     REASON_LOSS_UNKNOWN,
     REASON_ACKNOWLEDGES_EARLY,
@@ -108,8 +117,9 @@ enum reason_code {
 
     /* ---- The whole run ---- */
     REASON_STOPPED,
-    REASON_OUTLIVES_PRODUCT, /* a node has come back that stays down in its product, so no damage counts */
-    REASON_SETTING_DROPPED,  /* names[0] */
+    REASON_OUTLIVES_PRODUCT,  /* a node has come back that stays down in its product, so no damage counts */
+    REASON_SETTING_DROPPED,   /* names[0] */
+    REASON_SERVER_OVERLOADED, /* the nodes beside names[0] need the share figures[0] of its cores */
     REASON_STEPS_UNJUDGED,
     REASON_SILENT_WORKLOAD, /* names[0] */
     REASON_NO_SUCCESS,

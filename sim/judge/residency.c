@@ -53,15 +53,17 @@ struct run_expectation residency_judge(const struct run *run, struct run_expecta
     bool *is_named = memory_new(network->region_count, sizeof *is_named), has_allowed = false;
     const char **others = arena_alloc(world_state(run->world), (network->region_count + 1) * sizeof *others);
     uint32_t count = 0;
-    for (const struct system_config *it = scenario->systems; it < scenario->systems + scenario->system_count; it++) {
-        for (uint32_t node = 0; stores[it - scenario->systems] && node < it->nodes - it->client_nodes; node++) {
-            const uint32_t region = network_region_of(network, it->regions[node]);
-            const bool is_allowed = row.expectation->allowed_places[it->regions[node]];
-            has_allowed |= is_allowed;
-            if (!is_allowed && !is_named[region]) {
-                is_named[region] = true;
-                others[count++] = region_place(network, region);
-            }
+    for (const struct server_config *it = scenario->servers; it < scenario->servers + scenario->server_count; it++) {
+        bool has_keys = false;
+        for (uint32_t i = 0; i < it->node_count; i++) {
+            has_keys |= stores[systems_find_node(scenario->systems, it->nodes[i])];
+        }
+        const uint32_t region = network_region_of(network, it->zone);
+        const bool is_allowed = row.expectation->allowed_places[it->zone < network->region_count ? it->zone : region];
+        has_allowed |= has_keys && is_allowed;
+        if (has_keys && !is_allowed && !is_named[region]) {
+            is_named[region] = true;
+            others[count++] = region_place(network, region);
         }
     }
     free(is_named);

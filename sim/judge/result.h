@@ -54,6 +54,7 @@ struct run_expectation {
     double value;         /* value of a metric, or of touched.total */
     struct bounds bounds; /* of that figure; both are 0 for a row without one */
     struct reason reason;
+    const char *clients; /* of a limit for each region: the name of the worst one; otherwise nullptr */
 };
 
 /* A condition for any pass. The run is inconclusive if the row counts, and has a reason. */
@@ -75,8 +76,10 @@ struct run_result {
     struct run_condition evidence; /* something had a chance to fail (vacuous.h) */
     struct finding *findings;      /* none in an evaluation that skips them */
     uint32_t finding_count, finding_capacity;
-    const struct open_gap *gaps; /* sim/analysis/product_gaps.h; nullptr until requested */
-    struct pacelc **pacelc;      /* one per system, by pacelc.h; nullptr until requested */
+    const struct open_gap *gaps;       /* sim/analysis/product_gaps.h; nullptr until requested */
+    const struct aftermath *aftermath; /* sim/judge/aftermath.h; nullptr until requested */
+    uint64_t further_events;           /* of its reruns */
+    struct pacelc **pacelc;            /* one per system, by pacelc.h; nullptr until requested */
 };
 
 /* The row with this verdict. The last one judges it by the ends of its figure. */

@@ -88,6 +88,29 @@ struct aim {
     uint32_t client; /* its number within the workload */
 };
 
+enum real_load { REAL_LOAD_ALWAYS, REAL_LOAD_BRIEFLY, REAL_LOAD_NEVER };
+
+#define LOAD_BEFORE_LOSS SIM_SECOND /* with REAL_LOAD_BRIEFLY */
+#define LOAD_AFTER_LOSS (3 * SIM_SECOND)
+
+/* Evenly spaced requests of each kind, from each place and for each home, which show when a loss is over (probes.c). */
+struct probes_config {
+    bool are_sent;
+    bool reads_back;   /* each client also writes a key of its own, and reads it back */
+    int32_t real_load; /* enum real_load: when the workload's own arrivals run */
+    sim_time loss;     /* the time of the first fault; SIM_NEVER: there is none */
+    sim_time tail;     /* LOAD_AFTER_LOSS before the clients stop */
+};
+
+#define USUAL_RECONNECT (10 * SIM_SECOND) /* the shortest interval of Amazon Route 53's health checks */
+
+/* What clients do whose place is isolated for good (moves.c). */
+struct reconnect_config {
+    bool moves;      /* false: they stay there */
+    bool is_assumed; /* the scenario leaves the time open */
+    sim_time after;
+};
+
 struct workload_config {
     const char *name; /* "" for the only workload */
     enum workload_kind kind;
@@ -141,7 +164,32 @@ struct workload_config {
     struct feed_config feed;
     struct limit_config limit;
     struct objective_config objective;
+    struct probes_config probes;
+    struct reconnect_config reconnect;
 };
+
+/* Whether probes stand in for its own arrivals for some of the time. */
+static inline bool workload_is_light(const struct workload_config *workload) {
+    return workload->probes.are_sent && workload->probes.real_load != REAL_LOAD_ALWAYS;
+}
+
+/* When the load begins that lasts until the clients stop. */
+static inline sim_time workload_steady_from(const struct workload_config *workload) {
+    const struct probes_config *probes = &workload->probes;
+    const bool has_tail =
+        probes->real_load == REAL_LOAD_BRIEFLY && workload->from < probes->tail && probes->tail < workload->until;
+    return has_tail ? probes->tail : workload->from;
+}
+
+/* A backlog outlasts an outage, and an audit needs all that was written. */
+static inline bool workload_can_be_light(const struct workload_config *workload) {
+    const struct workload_description *kind = &workload_kinds[workload->kind];
+    return kind->family != FAMILY_MESSAGES && kind->usual_end == NULL && workload->arrivals != ARRIVALS_TRACE;
+}
+
+static inline bool workload_has_rate(const struct workload_config *workload) {
+    return workload->arrivals == ARRIVALS_POISSON || workload->arrivals == ARRIVALS_UNIFORM;
+}
 
 static inline bool workload_has_messages(const struct workload_config *workload) {
     return workload_kinds[workload->kind].family == FAMILY_MESSAGES;

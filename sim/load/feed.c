@@ -62,7 +62,7 @@ static bool skips_load(const struct load *load, const struct workload_config *wo
 void load_feed_plan(struct load *load, struct client *client, struct draw *draw, struct plan *plan) {
     const struct workload_config *workload = load_workload_of(load, client);
     struct workload_state *state = &load->states[client->workload];
-    plan->kind = load_choose_kind(workload, draw);
+    plan->kind = load_plan_kind(workload, plan, draw);
     bool posts = plan->kind == OP_POST;
     struct keys *keys = posts ? &state->feed->posters : &state->keys;
     plan->key = (posts ? workload->feed.posters.first : workload->keys.first) + keys_choose(keys, draw, false);

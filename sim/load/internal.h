@@ -14,6 +14,10 @@
 enum { EVENT_ARRIVAL = 16, EVENT_CONSUMER_CRASH = 19 };
 enum { SEEN_KEYS = 64 };
 
+/* The flags of EVENT_ARRIVAL. An additional arrival does not schedule the next one. */
+enum { IS_BESIDES = 1, IS_PROBE = 2 };
+enum { AIM_SHIFT = 32 }; /* above the client, an arrival's word has the number of its aim from 1, or its stream */
+
 /* The next operation of a client. */
 struct plan {
     enum operation_kind kind;
@@ -32,7 +36,9 @@ struct plan {
     uint32_t appends; /* appends or writes among the parts */
     bool is_audit;    /* a read of the audit */
     bool is_repeat;   /* of a read of the audit that its node did not answer */
-    uint32_t first;   /* id of the node to call first, plus 1; 0: the workload's route chooses */
+    bool is_probe;    /* then its kind, its endpoint and the `home` of its key are chosen before it is planned */
+    uint8_t home;
+    uint32_t first; /* id of the node to call first, plus 1; 0: the workload's route chooses */
 };
 
 /* The load's record of a client's call, indexed by the call's slot. */
@@ -43,6 +49,16 @@ struct invocation {
 };
 
 struct consumer;
+
+/* The key that a client writes and reads back. */
+struct own_key {
+    uint64_t key;
+    sim_time chosen_at;
+    sim_time next_at;  /* the earliest time of the next step; SIM_NEVER: one is open */
+    uint32_t steps;    /* that have succeeded on this key */
+    uint32_t sequence; /* of the open step */
+    bool is_chosen;
+};
 
 struct client {
     struct timer arrival;      /* for a consumer: its next step */
@@ -57,6 +73,8 @@ struct client {
     } seen[SEEN_KEYS];  /* the last value that the client saw for each key, which its cas expects */
     uint32_t *versions; /* versions of the keys in `seen`; NULL: not compared */
     uint32_t trials;    /* staleness workload: number of writes planned so far */
+    struct own_key own;
+    sim_time detour; /* the round trip to the place that it has moved to; 0: it has not moved */
 };
 
 struct workload_state {
@@ -93,6 +111,8 @@ struct load {
     struct absence *absences;
     uint32_t absence_count, absence_capacity;
     struct load_ended ended;
+    struct probe_stream *streams;
+    uint32_t stream_count, stream_capacity;
     sim_time last_reply;      /* the instant of the latest success */
     uint32_t instant_replies; /* the successes at that instant that have a `reply_number` */
     struct client_attempts attempts;
@@ -116,8 +136,20 @@ static inline const struct workload_config *load_workload_of(const struct load *
     return &load->config->workloads[client->workload];
 }
 
+static inline uint32_t load_client_of(const struct load *load, const struct caller *caller) {
+    return (uint32_t)((const struct client *)(const void *)((const char *)caller - offsetof(struct client, caller)) -
+                      load->clients);
+}
+
+/* Where the client's users are, even if it has moved. */
+static inline uint32_t load_origin_of(const struct load *load, const struct client *client) {
+    return cluster_region_of(load->cluster, load->first_client + (node_id)(client - load->clients));
+}
+
 /* plan.c */
-struct plan load_new_plan(struct load *load, struct client *client);
+struct plan load_new_plan(struct load *load, struct client *client, struct plan plan); /* completes it */
+/* The kind of a probe, or else one by the mix. */
+enum operation_kind load_plan_kind(const struct workload_config *workload, const struct plan *plan, struct draw *draw);
 enum operation_kind load_choose_kind(const struct workload_config *workload, struct draw *draw); /* by the mix */
 uint64_t load_draw_key(struct load *load, const struct client *client, struct draw *draw, bool is_insert);
 /* Remembers the value and version that the client saw for a key. */
@@ -188,6 +220,19 @@ void load_consumer_answered(struct load *load, uint32_t client, uint32_t index);
 bool load_consumer_is_busy_with(const struct load *load, uint32_t client, uint32_t index); /* an OP_HANDLE */
 void load_consumer_on_crash(void *context, const struct event *event);
 void load_consumer_save(const struct load *load, uint32_t client, struct snapshot *snapshot);
+
+/* probes.c */
+void load_probes_start(struct load *load, uint32_t workload);
+/* For the event of a probe: schedules the next one of its stream, and gives the plan to complete. */
+struct plan load_probe_due(struct load *load, const struct event *event);
+/* The first time from `at` on at which the workload's own arrivals run; SIM_NEVER: there is none. */
+sim_time load_next_real(const struct workload_config *workload, sim_time at);
+void load_aim_at_own_key(struct load *load, struct client *client, struct plan *plan); /* if that is due */
+void load_note_own_key(struct load *load, struct client *client, const struct operation *ended);
+
+/* moves.c */
+/* Moves the client if its time has come. Returns when it will, if it is still cut off; otherwise 0. */
+sim_time load_follow_loss(struct load *load, struct client *client);
 
 /* judged.c */
 void load_judged_init(struct load *load);

@@ -78,14 +78,18 @@ uint64_t keys_choose(struct keys *keys, struct draw *draw, bool is_insert) {
     }
 }
 
-uint64_t keys_choose_by_home(const struct keys_config *config, uint32_t region, struct draw *draw) {
+uint64_t keys_choose_of_home(const struct keys_config *config, uint64_t home, struct draw *draw) {
     const uint64_t each = config->count / config->home_count;
+    return home * each + draw_below(draw, each);
+}
+
+uint64_t keys_choose_by_home(const struct keys_config *config, uint32_t region, struct draw *draw) {
     uint64_t home = config->homes[region];
     assert(home < config->home_count); /* every region with clients is a home */
     if (draw_unit(draw) < config->foreign) {
         home = (home + 1 + draw_below(draw, config->home_count - 1)) % config->home_count;
     }
-    return home * each + draw_below(draw, each);
+    return keys_choose_of_home(config, home, draw);
 }
 
 bool keys_is_foreign(const struct keys_config *config, uint32_t region, uint64_t key) {

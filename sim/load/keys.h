@@ -27,4 +27,6 @@ uint64_t keys_draw_zipf(const struct keys *keys, struct draw *draw);
 uint64_t keys_choose_by_home(const struct keys_config *config, uint32_t region, struct draw *draw);
 bool keys_is_foreign(const struct keys_config *config, uint32_t region, uint64_t key); /* false for other keys */
 
+uint64_t keys_choose_of_home(const struct keys_config *config, uint64_t home, struct draw *draw);
+
 #endif

@@ -6,13 +6,22 @@
 #include "sim/machine/application.h"
 
 #include <assert.h>
+#include <math.h>
 
 /* ---- Arrivals ---- */
 
 void load_arrange_arrival(struct load *load, uint32_t index, sim_time after) {
     struct client *client = &load->clients[index];
+    const struct workload_config *workload = load_workload_of(load, client);
     sim_time at = world_now(load->world) + after;
-    sim_time until = load_workload_of(load, client)->until;
+    const sim_time until = workload->until, real = load_next_real(workload, at);
+    if (real != at && real != SIM_NEVER) { /* a closed loop goes on as it began */
+        struct draw draw = draw_at(world_key(load->world, client->arrival_key), client->arrivals++);
+        load_arrange_arrival(
+            load, index, real + draw_between(&draw, 0, (sim_time)dist_mean(&workload->think)) - world_now(load->world));
+        return;
+    }
+    at = real;
     if (at < load->config->duration && (until == SIM_NEVER || at < until)) {
         timer_arm(load->world, &client->arrival, at);
     }
@@ -24,13 +33,18 @@ static void arrange_next(struct load *load, uint32_t index, sim_time before) {
     sim_time at = arrivals_next(&load->states[client->workload].arrivals,
                                 index - (uint32_t)(workload->first_client - load->first_client), before,
                                 world_key(load->world, client->arrival_key), &client->arrivals);
+    const sim_time real = load_next_real(workload, at);
+    if (real != at) {
+        client->arrivals = workload->arrivals == ARRIVALS_UNIFORM ? 0 : client->arrivals; /* they are staggered anew */
+        if (real != SIM_NEVER) {
+            arrange_next(load, index, real);
+        }
+        return;
+    }
     if (at != SIM_NEVER) { /* a recorded time has passed if the arrival before it was held back */
         load_arrange_arrival(load, index, at > world_now(load->world) ? at - world_now(load->world) : 0);
     }
 }
-
-enum { IS_BESIDES = 1 }; /* event flag: this is an additional arrival, which does not schedule the next one */
-enum { AIM_SHIFT = 32 }; /* above the client, an arrival's word has the number of its aim, from 1 */
 
 #define READY_POLL (10 * SIM_MILLISECOND) /* for clients that have no arrival times of their own */
 
@@ -64,6 +78,14 @@ static void on_arrival(void *context, const struct event *event) {
     struct load *load = context;
     uint32_t index = (uint32_t)event->word;
     struct client *client = &load->clients[index];
+    if (event->flags == IS_PROBE) {
+        const struct plan probe = load_probe_due(load, event);
+        if (!application_is_starting(load->cluster) && has_started(load, client)) {
+            const struct plan plan = load_new_plan(load, client, probe);
+            load_invoke(load, index, &plan);
+        }
+        return;
+    }
     if (application_is_starting(load->cluster)) {
         if (event->flags != IS_BESIDES) {
             load_arrange_arrival(load, index, APPLICATION_RETRY);
@@ -90,7 +112,7 @@ static void on_arrival(void *context, const struct event *event) {
             .kind = aim->kind, .key = aim->key, .first = aim->through != NODE_NONE ? aim->through + 1 : 0};
         plan.parts = aim->kind == OP_LOAD ? workload->feed.page : 0;
     } else {
-        plan = load_new_plan(load, client);
+        plan = load_new_plan(load, client, (struct plan){});
     }
     load_invoke(load, index, &plan);
 }
@@ -244,6 +266,7 @@ void load_start(struct load *load) {
             kind->start(load, i);
         }
         arrange_besides(load, &load->config->workloads[i]);
+        load_probes_start(load, i);
     }
 }
 
@@ -322,6 +345,16 @@ void load_finish(struct load *load) {
             }
         }
     }
+}
+
+double load_peak_over(const struct load *load, sim_time at) {
+    double most = 1;
+    for (uint32_t i = 0; i < load->config->workload_count; i++) {
+        const struct arrivals *arrivals = &load->states[i].arrivals;
+        const double factor = arrivals_factor(arrivals, at);
+        most = fmax(most, factor > 0 ? arrivals->most / factor : (double)INFINITY);
+    }
+    return most;
 }
 
 bool load_has_asked(const struct load *load, uint32_t workload, sim_time since) {

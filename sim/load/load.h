@@ -58,6 +58,11 @@ void load_on_failure(struct load *load, load_failure_handler handler, void *cont
 /* The quiet period before the audit of a feed, counter or set, in which changes can still arrive. */
 sim_time load_settles(const struct workload_config *workload, sim_time duration);
 
+/* When this region or zone was isolated for the rest of the run; SIM_NEVER: it has not been. */
+sim_time load_lost_at(const struct cluster *cluster, uint32_t place);
+/* The highest rate of any workload, as a multiple of its rate at this time. */
+double load_peak_over(const struct load *load, sim_time at);
+
 /* The session of a client's requests. A consumer gets a new one after each crash. */
 uint64_t load_session_of(const struct load *load, uint32_t client);
 

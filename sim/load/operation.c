@@ -10,10 +10,6 @@ static const struct workload_description *kind_of(const struct load *load, uint3
     return &workload_kinds[load_workload_of(load, &load->clients[client])->kind];
 }
 
-static uint32_t index_of(const struct load *load, const struct caller *caller) {
-    return caller->endpoint - load->first_client;
-}
-
 /* Every written value is unique: client 3's operation 12 writes 3000000012. */
 int64_t load_value(const struct load *load, uint32_t client, uint32_t sequence) {
     uint32_t target = load_workload_of(load, &load->clients[client])->target;
@@ -85,7 +81,7 @@ static uint32_t write_down(struct load *load, uint32_t client, struct operation 
 static void begin(struct load *load, uint32_t slot) {
     struct call *call = calls_at(load->calls, slot);
     struct invocation *invocation = &load->invocations[slot];
-    uint32_t client = index_of(load, call->caller);
+    uint32_t client = load_client_of(load, call->caller);
     const struct workload_config *workload = load_workload_of(load, &load->clients[client]);
     const struct operation added = new_operation(load, client, &invocation->plan), *operation = &added;
     invocation->index = write_down(load, client, added);
@@ -119,8 +115,15 @@ static void begin(struct load *load, uint32_t slot) {
         call->request.value = (int64_t)call->request.id;
         load_note_request(load, invocation->index, operation->key);
     }
-    call_begin(load->calls, slot, world_now(load->world) + workload->policy.deadline,
-               invocation->plan.first > 0 ? invocation->plan.first - 1 : NODE_NONE);
+    const sim_time deadline = world_now(load->world) + workload->policy.deadline;
+    const sim_time cut_off_until = workload->reconnect.moves ? load_follow_loss(load, &load->clients[client]) : 0;
+    if (cut_off_until > 0) {
+        call_begin_after(load->calls, slot, deadline < cut_off_until ? deadline : cut_off_until, SIM_NEVER);
+    } else if (load->clients[client].detour > 0) {
+        call_begin_after(load->calls, slot, deadline, load->clients[client].detour);
+    } else {
+        call_begin(load->calls, slot, deadline, invocation->plan.first > 0 ? invocation->plan.first - 1 : NODE_NONE);
+    }
 }
 
 static uint32_t take_slot(struct load *load, uint32_t client, const struct plan *plan) {
@@ -155,7 +158,7 @@ struct operation *load_operation(const struct load *load, uint32_t index) {
 static bool follow_up(struct load *load, uint32_t client, const struct plan *done, const struct operation *operation) {
     const struct workload_config *workload = load_workload_of(load, &load->clients[client]);
     const struct workload_description *kind = kind_of(load, client);
-    struct plan plan = {.key = operation->key};
+    struct plan plan = {.key = operation->key, .is_probe = done->is_probe};
     sim_time wait = 0;
     if (kind->follow_up == NULL || operation->outcome != OUTCOME_OK ||
         !kind->follow_up(workload, done, operation, &plan, &wait)) {
@@ -211,7 +214,7 @@ static void number_reply(struct load *load, struct operation *operation) {
 
 void load_on_end(void *context, const struct call *call, const struct reply *reply) {
     struct load *load = context;
-    uint32_t index = index_of(load, call->caller);
+    uint32_t index = load_client_of(load, call->caller);
     struct client *client = &load->clients[index];
     struct invocation invocation = load->invocations[call->attempt.word];
     struct operation unwritten = {.invoked = call->invoked,
@@ -260,8 +263,12 @@ void load_on_end(void *context, const struct call *call, const struct reply *rep
         return;
     }
     load_repeat_missed_read(load, index, &invocation.plan, operation);
-    if (!follow_up(load, index, &invocation.plan, operation) &&
-        load_workload_of(load, client)->arrivals == ARRIVALS_CLOSED && client->caller.oldest == UINT32_MAX) {
+    const struct workload_config *workload = load_workload_of(load, client);
+    if (workload->probes.reads_back) {
+        load_note_own_key(load, client, operation);
+    }
+    const bool is_free = workload->probes.are_sent ? !invocation.plan.is_probe : client->caller.oldest == UINT32_MAX;
+    if (!follow_up(load, index, &invocation.plan, operation) && workload->arrivals == ARRIVALS_CLOSED && is_free) {
         load_arrange_arrival(load, index, think(load, client, operation));
     }
 }

@@ -30,6 +30,10 @@ enum operation_kind load_choose_kind(const struct workload_config *workload, str
     return last;
 }
 
+enum operation_kind load_plan_kind(const struct workload_config *workload, const struct plan *plan, struct draw *draw) {
+    return plan->is_probe ? plan->kind : load_choose_kind(workload, draw);
+}
+
 static int64_t last_seen(const struct client *client, uint64_t key) {
     const struct seen *seen = &client->seen[key % SEEN_KEYS];
     return seen->key == key ? seen->value : 0;
@@ -52,7 +56,7 @@ static void plan_cas(const struct workload_config *workload, const struct client
 uint64_t load_draw_key(struct load *load, const struct client *client, struct draw *draw, bool is_insert) {
     const struct workload_config *workload = load_workload_of(load, client);
     if (workload->keys.kind == KEYS_HOMES) {
-        return keys_choose_by_home(&workload->keys, cluster_region_of(load->cluster, client->caller.endpoint), draw);
+        return keys_choose_by_home(&workload->keys, load_origin_of(load, client), draw);
     }
     return workload->keys.first + keys_choose(&load->states[client->workload].keys, draw, is_insert);
 }
@@ -67,7 +71,7 @@ void load_plan_request(struct load *load, struct client *client, struct draw *dr
 void load_plan_endpoint(struct load *load, struct client *client, struct draw *draw, struct plan *plan) {
     const struct workload_config *workload = load_workload_of(load, client);
     double left = draw_unit(draw);
-    for (uint32_t i = 0; i < workload->endpoint_mix_count && left >= 0; i++) {
+    for (uint32_t i = 0; i < workload->endpoint_mix_count && left >= 0 && !plan->is_probe; i++) {
         plan->endpoint = workload->endpoint_mix[i] > 0 ? (uint16_t)(i + 1) : plan->endpoint;
         left -= workload->endpoint_mix[i];
     }
@@ -99,8 +103,10 @@ void load_plan_trial(struct load *load, struct client *client, struct draw *draw
 
 void load_plan_on_keys(struct load *load, struct client *client, struct draw *draw, struct plan *plan) {
     const struct workload_config *workload = load_workload_of(load, client);
-    plan->kind = load_choose_kind(workload, draw);
-    plan->key = load_draw_key(load, client, draw, plan->kind == OP_WRITE);
+    plan->kind = load_plan_kind(workload, plan, draw);
+    plan->key = plan->is_probe && workload->keys.kind == KEYS_HOMES
+                    ? keys_choose_of_home(&workload->keys, plan->home, draw)
+                    : load_draw_key(load, client, draw, plan->kind == OP_WRITE);
     if (plan->kind == OP_WRITE && workload->deletions > 0) {
         plan->deletes = draw_unit(draw) * workload->mix[OP_WRITE] < workload->deletions;
     }
@@ -113,10 +119,12 @@ void load_plan_on_keys(struct load *load, struct client *client, struct draw *dr
     }
 }
 
-struct plan load_new_plan(struct load *load, struct client *client) {
+struct plan load_new_plan(struct load *load, struct client *client, struct plan plan) {
     struct draw draw = draw_at(world_key(load->world, client->operation_key), client->draws++);
-    struct plan plan = {.key = 0};
     workload_kinds[load_workload_of(load, client)->kind].plan(load, client, &draw, &plan);
+    if (load_workload_of(load, client)->probes.reads_back) {
+        load_aim_at_own_key(load, client, &plan);
+    }
     return plan;
 }
 

@@ -338,6 +338,7 @@ struct traffic {
     uint64_t bytes_sent, cross_region_bytes;
     uint64_t disk_writes, disk_bytes, disk_syncs;
     uint64_t queue_drops;
+    uint64_t reads, writes; /* requests that were sent to the system, without their further attempts */
 };
 struct traffic cluster_traffic(const struct cluster *cluster); /* total of all systems */
 /* Traffic by system. A message belongs to the system whose node sent it; a client's request belongs to the system that

@@ -78,6 +78,7 @@ struct system_config {
     const double *client_ports;
 
     const uint32_t *regions; /* one per node; NULL or CONFIG_NO_REGION: none */
+    const uint32_t *zones;   /* the same, but a node in a region with implied zones has one of those */
 
     /* Time from the start of a sync until the data is durable. Syncs run one at a time, so later writes wait for the
      * next sync. */
@@ -150,6 +151,19 @@ static inline bool system_uses(const struct system_config *user, uint32_t system
         }
     }
     return false;
+}
+
+static inline uint32_t system_zone_of(const struct system_config *system, uint32_t node) {
+    const uint32_t *zones = system->zones != NULL ? system->zones : system->regions;
+    return zones != NULL ? zones[node] : CONFIG_NO_REGION;
+}
+
+static inline double system_existing_bytes(const struct system_config *system) { /* of one copy */
+    double bytes = 0;
+    for (uint32_t i = 0; i < system->existing_count; i++) {
+        bytes += (double)system->existing[i].count * system->existing[i].value_bytes * system->existing_share;
+    }
+    return bytes;
 }
 
 static inline bool system_has_checkpoints(const struct system_config *system) {
@@ -235,6 +249,7 @@ struct network_config {
     struct path_config base; /* has all properties set */
     const char *const *regions;
     uint32_t region_count;            /* zones included */
+    uint32_t implied_count;           /* of the zones after those; 0: no region has any */
     const uint32_t *zone_regions;     /* for a zone: its region; for a region: itself. NULL: there are no zones */
     const struct region_notes *notes; /* for readers (sim/scenario/places/regions.h); a run does not use them */
     /* Round-trip times, a region_count by region_count matrix stored row by row; one direction takes half. */
@@ -260,9 +275,21 @@ static inline bool network_limits_links(const struct network_config *network) {
     return has_limit;
 }
 
+/* A cloud's region has three zones, even if the scenario names none. Such implied zones only say which nodes are lost
+ * together, and have no latencies of their own. Their numbers, and their names, follow those of the network's places.
+ */
+enum { IMPLIED_ZONES = 3 };
+
+static inline uint32_t network_implied_zone(const struct network_config *network, uint32_t region, uint32_t turn) {
+    return network->region_count + IMPLIED_ZONES * region + turn % IMPLIED_ZONES;
+}
+
 /* The region of a zone. A region, and CONFIG_NO_REGION, stay as they are. */
 static inline uint32_t network_region_of(const struct network_config *network, uint32_t zone) {
-    return network->zone_regions != NULL && zone != CONFIG_NO_REGION ? network->zone_regions[zone] : zone;
+    if (zone >= network->region_count) {
+        return zone != CONFIG_NO_REGION ? (zone - network->region_count) / IMPLIED_ZONES : zone;
+    }
+    return network->zone_regions != NULL ? network->zone_regions[zone] : zone;
 }
 
 /* Whether `inner` is `outer`, or one of its zones. */

@@ -8,6 +8,7 @@
 #include "sim/base/hash.h"
 #include "sim/machine/inspect/deeds.h"
 #include "sim/machine/internal.h"
+#include "sim/machine/operation.h"
 
 #include <assert.h>
 #include <string.h>
@@ -97,6 +98,10 @@ struct request *cluster_begin_request(struct cluster *cluster, node_id client, c
 void cluster_send_request(struct cluster *cluster, node_id to, struct request *begun) {
     struct packet *packet = (void *)((char *)begun - offsetof(struct packet, body));
     packet->encoded_bytes = net_request_bytes(begun);
+    if (begun->attempt <= 1 && to < cluster->node_count) {
+        struct traffic *traffic = &cluster->traffic[cluster->nodes[to].system_index];
+        ++*(operation_kinds[begun->kind].reads ? &traffic->reads : &traffic->writes);
+    }
     if (cluster->calls.bucket_count > 0) { /* for process_accept */
         __builtin_prefetch(bucket_of(&cluster->calls, packet->from, begun->call));
     }

@@ -29,12 +29,13 @@ struct window {
 
 struct measures;
 
-/* Names of the prices that cost.per_million_ops uses; ends with NULL. The prices are per node-hour, per GiB sent
- * between regions, per GiB sent anywhere, per GiB written to disk, and per million disk syncs. */
-extern const char *const measures_price_names[];
+struct bill {
+    double servers, traffic, storage, requests;
+    double total; /* NAN: a price is missing */
+};
 
-/* The cost of a run that took this many hours, from the cluster's counters. */
-double measures_money(const struct cluster *cluster, const struct price *prices, uint32_t price_count, double hours);
+/* The cost of a run that took this many hours. `tariffs` has one for each system. */
+struct bill measures_bill(const struct cluster *cluster, const struct tariff *tariffs, double hours);
 
 /* The nines of an availability: 3 if a share of 0.001 failed, which leaves 99.9%. */
 double measures_nines(double failed_share);
@@ -49,8 +50,7 @@ struct measures_config {
     uint32_t phase_count;
     const struct fault_config *faults; /* the same as the cluster's */
     uint32_t fault_count;
-    const struct price *prices;
-    uint32_t price_count;
+    const struct tariff *tariffs;        /* by system; NULL: there are no prices */
     const struct service_design *design; /* for extensions; NULL: no system is a service */
     bool services_consume;               /* some service consumes a table or topic */
     /* Names of the metrics that will be read. A metric from counted.h is counted only if it is listed here. */

@@ -614,3 +614,7 @@ bool metric_is_in(const struct metric *table, const struct metric *row) {
     }
     return table == row;
 }
+
+bool metric_is_cost(const char *name) {
+    return text_has_word("cost.per_million_ops cost.per_hour cost.per_month", name);
+}

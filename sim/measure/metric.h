@@ -8,9 +8,30 @@
 
 struct arena;
 
-struct price {        /* in one currency */
-    const char *name; /* "node_hour", "cross_region_gib", ... */
-    double amount;
+enum price_kind {
+    PRICE_NODE_HOUR,
+    PRICE_CROSS_REGION_GIB,
+    PRICE_NETWORK_GIB,
+    PRICE_DISK_GIB,
+    PRICE_MILLION_SYNCS,
+    PRICE_STORED_GIB_MONTH,
+    PRICE_MILLION_READS,
+    PRICE_MILLION_WRITES,
+    PRICE_KINDS
+};
+
+#define HOURS_OF_MONTH 730.0 /* a twelfth of a year */
+
+/* What one system pays for, apart from what a run counts. */
+struct tariff {
+    double prices[PRICE_KINDS]; /* in one currency */
+    double servers, stored_bytes;
+    /* Of a service that is billed by the request, and has no servers or traffic: the regions that each pay for all
+     * writes. Otherwise 0. */
+    uint32_t service_regions;
+    bool lacks_prices;                /* for its requests, so its cost is unknown */
+    bool has_rates;                   /* otherwise the run counts its requests */
+    double reads_per_s, writes_per_s; /* that the workloads state */
 };
 
 enum key_scope { SCOPE_ALL_KEYS, SCOPE_HOME_KEYS, SCOPE_FOREIGN_KEYS, SCOPE_KEYS_OF_HOME };
@@ -101,6 +122,7 @@ const char *metric_released_name(const char *name, struct arena *arena);
 bool metric_name_in_feed(const char *name, char *text, size_t size);
 
 bool metric_takes_scope(const char *name);     /* whether a struct request_scope applies; `name` may have a prefix */
+bool metric_is_cost(const char *name);         /* whether it is an amount of money */
 bool metric_needs_objective(const char *name); /* whether the metric belongs to an error budget */
 
 /* Names for suggestions, with the kinds of operations and common offsets spelled out; free() only the list, not the

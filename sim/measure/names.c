@@ -164,7 +164,7 @@ static bool makes_sense(const struct measures *measures, enum metric_group group
     case GROUP_ON_REQUEST:
         return false;
     case GROUP_COST:
-        return measures->evidence.config->price_count > 0 && has_operations(measures);
+        return measures->evidence.config->tariffs != NULL && has_operations(measures);
     default:
         return true;
     }

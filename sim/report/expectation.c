@@ -54,7 +54,9 @@ static bool is_close(const struct run_expectation *judged) {
 }
 
 static void add_window(const struct expectation *expectation, bool is_judged, struct text *out) {
-    if (expectation->window != NULL && strcmp(expectation->window, "all") != 0) {
+    if (expectation->is_after_loss) {
+        text_add(out, " after the loss");
+    } else if (expectation->window != NULL && strcmp(expectation->window, "all") != 0) {
         text_add(out, is_judged ? " during \"%s\"" : " in %s", expectation->window);
     } else if (expectation->window == NULL && expectation->until != 0) {
         char from[NUMBER_BYTES], until[NUMBER_BYTES];
@@ -97,7 +99,9 @@ static const char *judged_verb_of(const struct run_expectation *judged) {
 }
 
 static void add_scope(const struct expectation *expectation, struct text *out) {
-    if (expectation->clients != NULL) {
+    if (expectation->is_for_each) {
+        text_add(out, " from each region");
+    } else if (expectation->clients != NULL) {
         text_add(out, " from %s", expectation->clients);
     }
     if (expectation->keys != NULL) {
@@ -198,6 +202,9 @@ void expectation_outcome(const struct run_expectation *judged, struct text *out)
     if (judged->has_value || judged->reason.code != REASON_NONE) {
         text_add(out, ": ");
         expectation_result(judged, out);
+    }
+    if (judged->clients != NULL) {
+        text_add(out, " (from %s)", judged->clients);
     }
     if (judged->is_gone) {
         text_add(out, "; the changed scenario no longer shows this");

@@ -41,6 +41,9 @@ struct phrase goal_window_words(const struct scenario *scenario, const struct ex
     if (goal->window == NULL && goal->until != 0) {
         return phrase_of(" %s", phrase_span(goal->from, goal->until).text);
     }
+    if (goal->is_after_loss) {
+        return phrase_of(" after a loss");
+    }
     if (goal->window == NULL || strcmp(goal->window, "all") == 0) {
         return phrase_of("%s", "");
     }
@@ -70,7 +73,9 @@ static struct phrase label_words(const char *label) {
 struct phrase goal_scope_words(const struct scenario *scenario, const struct expectation *goal) {
     const struct network_config *network = &scenario->network;
     struct phrase words = {""};
-    if (goal->clients != NULL) {
+    if (goal->is_for_each) {
+        words = phrase_of(" in each region");
+    } else if (goal->clients != NULL) {
         words = phrase_of(" in %s", region_place(network, region_index(network, goal->clients)));
     }
     if (goal->keys != NULL) {

@@ -10,6 +10,7 @@ sources = [
   'check_scope.c',
   'check_words.c',
   'design/assumed.c',
+  'design/deployment.c',
   'design/design_words.c',
   'design/fault_words.c',
   'design/link_words.c',

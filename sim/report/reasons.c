@@ -99,6 +99,19 @@ static const char *const sentences[REASON_CODES] = {
     [REASON_CLIENTS_STOP_EARLY] = "the clients stop before they are served again",
     [REASON_RECOVERS] = "{requests} fail or wait for {time}",
     [REASON_NEVER_RECOVERS] = "{part_of}{requests} fail or wait, even {time} later",
+    [REASON_OVERLOADED_AFTER_LOSS] =
+        "a light load is served again, but at the real one {part_of}{requests} fail or wait, even {time} later",
+    [REASON_BACKLOG_AFTER_LOSS] = "what is left cannot keep up with the load, so a backlog grows",
+    [REASON_UNSERVED_BEFORE_LOSS] = "no request is served before the loss",
+    [REASON_KIND_UNTRIED] = "no {requests} are tried after the loss",
+    [REASON_RECONNECT_ASSUMED] =
+        "only the assumed {time} until users reconnect break the limit; state yours in \"reconnect\"",
+    [REASON_REQUESTS_TOO_RARE] = "the service may have been back in time, between two requests",
+    [REASON_LOSES_TOO_MUCH] = "one node of the model stands for several servers, so the run destroys more than is lost",
+    [REASON_NO_PRICE_OF_REQUESTS] =
+        "the product is billed by the request; \"prices\" needs \"million_reads\" and \"million_writes\"",
+    [REASON_SERVER_OVERLOADED] =
+        "the nodes on the server of {name} need {share} of its cores, but the run gives each node its own",
     [REASON_WRITES_LOST] = "{count} acknowledged {write is|writes are} lost",
     [REASON_WRITES_LOST_OF_UNKNOWN_AGE] = "{count} acknowledged {write is|writes are} lost, of unknown age",
     [REASON_LOSS_UNKNOWN] = "the nodes that are left cannot tell what they have",
@@ -156,8 +169,9 @@ static void add_clause(const struct reason *reason, const char *field, struct te
         text_add(out, "%s", unfinished_words(reason).text);
     } else if (text_is_same(field, "requests")) {
         const char *place = reason->names[0];
-        text_add(out, "%s%s%s", operation_plural(reason->operation), place != nullptr ? " from " : "",
-                 place != nullptr ? place : "");
+        const char *endpoint = reason->names[1];
+        text_add(out, "%s%s%s%s%s", operation_plural(reason->operation), endpoint != nullptr ? " to " : "",
+                 endpoint != nullptr ? endpoint : "", place != nullptr ? " from " : "", place != nullptr ? place : "");
     } else if (text_is_same(field, "part_of") && reason->figures[0] < nearly_all) {
         text_add(out, "%s of the ", phrase_share(reason->figures[0]).text);
     } else if (text_is_same(field, "places")) {

@@ -6,8 +6,8 @@
 
 const struct window *run_expectation_window(const struct run *run, const struct expectation *expectation,
                                             struct window *own, struct interval *interval) {
-    if (expectation->window == NULL && expectation->until != 0) {
-        *interval = (struct interval){expectation->from, expectation->until};
+    *interval = expectation_own_interval(run->scenario, expectation);
+    if (interval->until != 0) {
         *own = (struct window){.name = "own", .intervals = interval, .count = 1};
         return own;
     }

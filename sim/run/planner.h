@@ -15,6 +15,8 @@ enum rerun_change {
     RERUN_SCENARIO,      /* to test a cause: it is `scenario` */
     RERUN_QUIET_END,     /* it lasts `longer`, and its clients `clients_longer` */
     RERUN_AFTER_LOSS,    /* it lasts `longer`, and so do its clients, but at most until `at`. It is only measured */
+    RERUN_RECOVERY,      /* it lasts `longer`, perhaps `at_real_load` throughout. It is measured and analysed */
+    RERUN_WITHOUT_LOSS,  /* it has no faults, lasts `longer`, and perhaps `at_real_load`. It is only measured */
     RERUN_READ_BACK,     /* its clients stop at `at`, and then one of them makes the `reads`. It is only measured */
     RERUN_FRESH_CLUSTER, /* only the faults that last, and these from the start. No client begins before `at` */
     RERUN_LONGER_LOAD,   /* by `factor`, perhaps `without_faults`. Only its backlogs are measured (backlog_trend.h) */
@@ -32,7 +34,7 @@ struct rerun {
     sim_time at, longer, clients_longer;
     int64_t factor;
     uint32_t system;
-    bool without_faults;
+    bool without_faults, at_real_load;
     const struct scenario *scenario;
     const struct aim *reads; /* one for each key */
     uint32_t read_count;

@@ -3,21 +3,14 @@
 #include "sim/base/memory.h"
 #include "sim/format/json.h"
 #include "sim/measure/clients/loss.h"
-#include "sim/measure/metric_name.h"
 #include "sim/scenario/derive.h"
+#include "sim/scenario/designs.h"
+#include "sim/scenario/loss_case.h"
 
 #include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define CALM_BEFORE_LOSS (2 * SIM_SECOND)
-#define SHORTEST_WATCH (10 * SIM_SECOND)
-#define NEVER_RESTARTS "1000h"
-
-/* Each region's clients must ask for each home's keys often enough to show when these are served again. */
-#define LEAST_FOREIGN 0.1
-#define LEAST_RATE 100.0
 
 /* ---- What a scenario has ---- */
 
@@ -56,7 +49,7 @@ bool cases_has_requirements(const struct scenario *scenario) {
     return false;
 }
 
-static bool has_varying_load(const struct scenario *scenario) {
+bool cases_has_varying_load(const struct scenario *scenario) {
     bool has = false;
     for (uint32_t i = 0; i < scenario->phase_count; i++) {
         has = has || scenario->phases[i].rate != 1;
@@ -68,7 +61,7 @@ static bool has_varying_load(const struct scenario *scenario) {
 }
 
 bool cases_has_experiment(const struct scenario *scenario) {
-    return scenario->fault_count + scenario->phase_count > 0 || has_varying_load(scenario);
+    return scenario->fault_count + scenario->phase_count > 0 || cases_has_varying_load(scenario);
 }
 
 static bool is_always_meant(const struct expectation *it) {
@@ -77,13 +70,12 @@ static bool is_always_meant(const struct expectation *it) {
 }
 
 bool cases_bounds_service(const struct expectation *it) {
-    if (it->kind != EXPECT_METRIC || !is_always_meant(it)) {
-        return false;
-    }
-    if (metric_has_word(it->subject, METRIC_LATENCY | METRIC_DELIVERY)) {
-        return it->has_high && !it->has_low;
-    }
-    return metric_has_word(it->subject, METRIC_AVAILABILITY | METRIC_NINES) && it->has_low && !it->has_high;
+    return it->kind == EXPECT_METRIC && is_always_meant(it) && !metric_is_cost(it->subject) &&
+           !text_has_word(METRIC_RTO " " METRIC_RPO, it->subject);
+}
+
+bool cases_keep_check(const char *check) {
+    return text_has_word("linearizable read-your-writes monotonic-reads monotonic-writes writes-follow-reads", check);
 }
 
 /* ---- The list ---- */
@@ -105,39 +97,35 @@ static void add_case(struct case_list *list, struct scenario_case added, const c
     list->items[list->count++] = added;
 }
 
-static void name_node(const struct scenario *scenario, node_id node, char name[static CASE_NAME_BYTES]) {
-    const struct system_config *system = scenario_system_of(scenario, node);
-    snprintf(name, CASE_NAME_BYTES, "%s/%u", system->name, node - system->first_node + 1);
-}
-
-static bool is_server(const struct scenario *scenario, node_id node) {
-    const struct system_config *system = scenario_system_of(scenario, node);
-    return node - system->first_node < system->nodes - system->client_nodes;
-}
-
-/* What is lost with this node. The nodes of a region that are in none of its zones count as one zone. */
-static uint32_t unit_of(const struct scenario *scenario, enum loss_unit unit, node_id node) {
-    const struct system_config *system = scenario_system_of(scenario, node);
+static void add_loss(const struct scenario *scenario, uint32_t requirement, uint32_t lost, struct case_list *list) {
+    const enum loss_unit unit = scenario->expectations[requirement].unit;
+    const struct scenario_case loss = {.kind = CASE_LOSS, .requirement = requirement, .lost = lost};
+    char name[CASE_NAME_BYTES];
     if (unit == LOSS_OF_NODE) {
-        return node;
+        loss_case_name_node(scenario, scenario->servers[lost].nodes[0], name);
     }
-    const uint32_t place = system->regions[node - system->first_node];
-    return unit == LOSS_OF_REGION ? network_region_of(&scenario->network, place) : place;
+    /* The nodes of a region that are in none of its zones count as one zone. */
+    const bool lacks_zone = unit == LOSS_OF_ZONE && network_region_of(&scenario->network, lost) == lost;
+    add_case(list, loss, CASE_LOSS_PREFIX, unit == LOSS_OF_NODE ? name : scenario->network.regions[lost],
+             lacks_zone ? "-zone" : "");
 }
 
 static void add_losses(const struct scenario *scenario, uint32_t requirement, struct case_list *list) {
-    const enum loss_unit unit = scenario->expectations[requirement].unit;
-    for (node_id node = 0; node < scenario->node_count; node++) {
-        if (!is_server(scenario, node)) {
-            continue;
+    const struct expectation *survive = &scenario->expectations[requirement];
+    const struct network_config *network = &scenario->network;
+    for (uint32_t i = 0; i < scenario->server_count; i++) {
+        const uint32_t zone = scenario->servers[i].zone;
+        add_loss(scenario, requirement,
+                 survive->unit == LOSS_OF_NODE   ? i
+                 : survive->unit == LOSS_OF_ZONE ? zone
+                                                 : network_region_of(network, zone),
+                 list);
+    }
+    for (uint32_t place = 0; place < network->region_count && survive->reconnect.moves; place++) {
+        const bool is_of_unit = (network_region_of(network, place) == place) == (survive->unit == LOSS_OF_REGION);
+        if (is_of_unit && loss_case_takes_clients(scenario, survive, place)) {
+            add_loss(scenario, requirement, place, list);
         }
-        const struct scenario_case loss = {
-            .kind = CASE_LOSS, .requirement = requirement, .lost = unit_of(scenario, unit, node)};
-        char name[CASE_NAME_BYTES];
-        name_node(scenario, node, name);
-        const bool lacks_zone = unit == LOSS_OF_ZONE && network_region_of(&scenario->network, loss.lost) == loss.lost;
-        add_case(list, loss, CASE_LOSS_PREFIX, unit == LOSS_OF_NODE ? name : scenario->network.regions[loss.lost],
-                 lacks_zone ? "-zone" : "");
     }
 }
 
@@ -172,20 +160,47 @@ struct scenario_case *cases_list(const struct scenario *scenario, uint32_t *coun
     return list.items;
 }
 
+bool cases_lighten(const struct scenario *scenario, struct scenario_case *which) {
+    if (which->kind != CASE_LOSS || which->is_light || !loss_case_can_be_light(scenario) ||
+        strlen(which->name) + sizeof CASE_LIGHT_SUFFIX > sizeof which->name) {
+        return false;
+    }
+    memcpy(which->name + strlen(which->name), CASE_LIGHT_SUFFIX, sizeof CASE_LIGHT_SUFFIX);
+    which->is_light = true;
+    return true;
+}
+
+/* A stored baseline may name all zones of a region as one. */
+bool cases_find(const struct scenario *scenario, const char *name, struct scenario_case *found) {
+    struct case_list list = list_cases(scenario, true);
+    for (uint32_t i = 0, listed = list.count; i < listed; i++) {
+        const struct scenario_case it = list.items[i];
+        if (it.kind == CASE_LOSS && scenario->expectations[it.requirement].unit == LOSS_OF_ZONE) {
+            add_loss(scenario, it.requirement, network_region_of(&scenario->network, it.lost), &list);
+        }
+    }
+    bool is_found = false;
+    for (uint32_t i = 0; i < list.count && !is_found; i++) {
+        *found = list.items[i];
+        is_found =
+            text_is_same(found->name, name) || (cases_lighten(scenario, found) && text_is_same(found->name, name));
+    }
+    free(list.items);
+    return is_found;
+}
+
 /* ---- Expectations ---- */
 
-/* The limit on the RPO says which writes may be lost, and that on the RTO how long requests may fail. */
 static bool holds_after_loss(const struct expectation *it) {
-    return it->kind == EXPECT_CHECK && is_always_meant(it) &&
-           text_has_word("linearizable read-your-writes monotonic-reads monotonic-writes writes-follow-reads",
-                         it->subject);
+    return it->is_after_loss || (it->kind == EXPECT_CHECK && is_always_meant(it) && cases_keep_check(it->subject));
 }
 
 /* How many of the case's expectations come from this one. */
 static uint32_t count_heirs(const struct scenario *scenario, const struct scenario_case *which, uint32_t index) {
     const struct expectation *it = &scenario->expectations[index];
     if (which->kind == CASE_LOSS) {
-        return index == which->requirement ? 1 + (it->rpo != SIM_NEVER) : holds_after_loss(it);
+        return index == which->requirement ? 1u + (it->rpo != SIM_NEVER && !which->is_light)
+                                           : holds_after_loss(it) && !which->is_light;
     }
     if (which->kind == CASE_LOAD) {
         return cases_bounds_service(it);
@@ -229,12 +244,8 @@ static void keep_expectations(const struct scenario *scenario, const struct scen
 
 /* ---- Load ---- */
 
-static bool has_rate(const struct workload_config *workload) {
-    return workload->arrivals == ARRIVALS_POISSON || workload->arrivals == ARRIVALS_UNIFORM;
-}
-
 static void set_rate(cJSON *item, const struct workload_config *workload, double rate) {
-    assert(has_rate(workload));
+    assert(workload_has_rate(workload));
     char text[64];
     snprintf(text, sizeof text, rate == (double)(uint64_t)rate ? "%.0f/s" : "%.9f/s", rate);
     cJSON_ReplaceItemInObjectCaseSensitive(cJSON_GetObjectItemCaseSensitive(item, "arrivals"),
@@ -254,157 +265,6 @@ static void raise_load(const struct scenario *scenario, double factor, cJSON *tr
         cJSON_DeleteItemFromObjectCaseSensitive(tree, "machine");
         cJSON_AddStringToObject(tree, "machine", "typical");
     }
-}
-
-/* ---- Loss ---- */
-
-static void add_probes(const struct scenario *scenario, const struct workload_config *workload, cJSON *item) {
-    double total = 0;
-    for (uint32_t i = 0; i < scenario->workload_count; i++) {
-        total += has_rate(&scenario->workloads[i]) ? scenario->workloads[i].rate : LEAST_RATE;
-    }
-    if (workload->keys.kind == KEYS_HOMES && workload->keys.home_count > 1 && workload->keys.foreign < LEAST_FOREIGN) {
-        cJSON *homes = cJSON_GetObjectItemCaseSensitive(cJSON_GetObjectItemCaseSensitive(item, "keys"), "homes");
-        cJSON_DeleteItemFromObjectCaseSensitive(homes, "foreign");
-        cJSON_AddNumberToObject(homes, "foreign", LEAST_FOREIGN);
-    }
-    if (workload->kind == WORKLOAD_KV && has_rate(workload) && total < LEAST_RATE) {
-        set_rate(item, workload, LEAST_RATE * (workload->rate / total));
-    }
-}
-
-static sim_time slowest_failover(const struct scenario *scenario) {
-    sim_time slowest = 0;
-    for (uint32_t i = 0; i < scenario->system_count; i++) {
-        slowest = scenario->systems[i].failover > slowest ? scenario->systems[i].failover : slowest;
-    }
-    return slowest;
-}
-
-/* When the load is highest, if it varies; else 0. */
-static sim_time time_of_peak(const struct scenario *scenario) {
-    sim_time at = 0;
-    double peak = 1;
-    for (const struct phase_config *it = scenario->phases; it < scenario->phases + scenario->phase_count; it++) {
-        const sim_time length = it->length < scenario->duration - it->at ? it->length : scenario->duration - it->at;
-        at = it->rate > peak ? it->at + length / 2 : at;
-        peak = it->rate > peak ? it->rate : peak;
-    }
-    for (const struct workload_config *it = scenario->workloads; it < scenario->workloads + scenario->workload_count;
-         it++) {
-        peak = it->ramp_count > 0 && at == 0 ? 0 : peak; /* a ramp may stay below 1 */
-        for (const struct ramp_point *point = it->ramp; point < it->ramp + it->ramp_count; point++) {
-            const bool stays = point + 1 == it->ramp + it->ramp_count || point[1].factor == point->factor;
-            at = point->factor > peak ? point->at + (stays ? CALM_BEFORE_LOSS : 0) : at;
-            peak = point->factor > peak ? point->factor : peak;
-        }
-    }
-    return at;
-}
-
-/* Leases are renewed about three times in a failover time, and the seeds spread over one such period. Multiples of the
- * golden ratio do that evenly, however many there are. Without a warm-up, the first election must be over. */
-static sim_time moment_of_loss(const struct scenario *scenario, uint64_t seed) {
-    const sim_time failover = slowest_failover(scenario);
-    sim_time start = scenario->warmup > 0 ? scenario->warmup : 2 * failover;
-    for (uint32_t i = 0; i < scenario->workload_count; i++) {
-        start = scenario->workloads[i].from > start ? scenario->workloads[i].from : start;
-    }
-    const sim_time before_peak = time_of_peak(scenario) - CALM_BEFORE_LOSS;
-    start = before_peak > start ? before_peak : start;
-    const sim_time thousandths = (sim_time)(seed % 1000 * 618 % 1000);
-    const sim_time moment = start + CALM_BEFORE_LOSS + failover / 3 / 1000 * thousandths;
-    return moment - moment % SIM_MILLISECOND;
-}
-
-/* Most systems recover in the first two thirds of this run. If one does not, the judge repeats it for longer. */
-static sim_time duration_of_loss(const struct scenario *scenario, sim_time moment) {
-    const sim_time own = 2 * slowest_failover(scenario) + 2 * SIM_SECOND;
-    const sim_time watched_until = moment + (own > SHORTEST_WATCH ? own : SHORTEST_WATCH);
-    sim_time duration = (watched_until / SIM_SECOND + 1) * SIM_SECOND;
-    duration = has_varying_load(scenario) && scenario->duration > duration ? scenario->duration : duration;
-    for (uint32_t i = 0; i < scenario->workload_count; i++) {
-        while (workload_usual_end(&scenario->workloads[i], duration) < watched_until) {
-            duration += SIM_SECOND;
-        }
-    }
-    return duration;
-}
-
-static bool takes_clients(const struct scenario *scenario, enum loss_unit unit, uint32_t lost) {
-    const struct network_config *network = &scenario->network;
-    if (unit == LOSS_OF_NODE || (unit == LOSS_OF_ZONE && network_region_of(network, lost) == lost)) {
-        return false;
-    }
-    for (const struct workload_config *it = scenario->workloads; it < scenario->workloads + scenario->workload_count;
-         it++) {
-        for (uint32_t i = 0; i < it->clients; i++) {
-            if (it->client_regions == NULL || !network_is_within(network, it->client_regions[i], lost)) {
-                return true;
-            }
-        }
-    }
-    return false; /* its users are the only ones, so they must be served from elsewhere */
-}
-
-static cJSON *name_lost(const struct scenario *scenario, enum loss_unit unit, uint32_t lost) {
-    if (takes_clients(scenario, unit, lost)) {
-        return cJSON_CreateString(scenario->network.regions[lost]);
-    }
-    cJSON *nodes = cJSON_CreateArray();
-    for (node_id node = 0; node < scenario->node_count; node++) {
-        char name[CASE_NAME_BYTES];
-        if (is_server(scenario, node) && unit_of(scenario, unit, node) == lost) {
-            name_node(scenario, node, name);
-            cJSON_AddItemToArray(nodes, cJSON_CreateString(name));
-        }
-    }
-    return nodes;
-}
-
-static cJSON *add_fault(cJSON *faults, const char *name, sim_time at) {
-    cJSON *fault = cJSON_CreateObject();
-    cJSON_AddItemToArray(faults, fault);
-    cJSON_AddStringToObject(fault, "name", name);
-    json_set_time(fault, "at", at);
-    return fault;
-}
-
-static void allow_what_limits_judge(cJSON *tree) {
-    static const char *const findings[] = {"writes-lost",   "copies-destroyed", "work-lost",   "outage",
-                                           "region-down",   "reads-down",       "writes-down", "requests-fail",
-                                           "requests-hang", "no-recovery"};
-    cJSON_DeleteItemFromObjectCaseSensitive(tree, "deny");
-    cJSON *allowed = cJSON_GetObjectItemCaseSensitive(tree, "allow");
-    allowed = allowed != NULL ? allowed : cJSON_AddArrayToObject(tree, "allow");
-    for (size_t i = 0; i < sizeof findings / sizeof findings[0]; i++) {
-        cJSON_AddItemToArray(allowed, cJSON_CreateString(findings[i]));
-    }
-}
-
-/* A crash alone would deliver the messages in flight, and a cut alone would let the old leader answer. */
-static void add_loss(const struct scenario *scenario, const struct scenario_case *which, uint64_t seed, cJSON *tree) {
-    const enum loss_unit unit = scenario->expectations[which->requirement].unit;
-    const sim_time moment = moment_of_loss(scenario, seed);
-    json_set_time(tree, "duration", duration_of_loss(scenario, moment));
-    derive_set_seed(tree, seed);
-    for (uint32_t i = 0; i < scenario->workload_count; i++) {
-        add_probes(scenario, &scenario->workloads[i], derive_workload(tree, i));
-    }
-    cJSON *faults = cJSON_AddArrayToObject(tree, "faults");
-    cJSON *cut = cJSON_AddObjectToObject(add_fault(faults, "cut", moment), fault_kind_name(FAULT_PARTITION));
-    if (takes_clients(scenario, unit, which->lost)) {
-        cJSON_AddItemToObject(cut, "isolate", name_lost(scenario, unit, which->lost));
-    } else { /* isolated nodes would take the clients of their region along */
-        cJSON *link = cJSON_CreateArray();
-        cJSON_AddItemToArray(link, name_lost(scenario, unit, which->lost));
-        cJSON_AddItemToArray(link, cJSON_CreateString("all"));
-        cJSON_AddItemToArray(cJSON_AddArrayToObject(cut, "links"), link);
-    }
-    cJSON *destruction = add_fault(faults, "loss", moment);
-    cJSON_AddStringToObject(destruction, "for", NEVER_RESTARTS);
-    cJSON_AddItemToObject(destruction, fault_kind_name(FAULT_LOSE_DISK), name_lost(scenario, unit, which->lost));
-    allow_what_limits_judge(tree);
 }
 
 /* ---- Deriving ---- */
@@ -465,6 +325,23 @@ static void keep_peaks(const struct scenario *scenario, cJSON *tree) {
     cJSON_Delete(written);
 }
 
+/* Among many keys, no client would read its own writes. */
+static void read_back(const struct scenario *scenario, const struct scenario_case *which, cJSON *tree) {
+    bool has_sessions = false;
+    for (uint32_t i = 0; i < scenario->expectation_count; i++) {
+        const struct expectation *it = &scenario->expectations[i];
+        has_sessions |=
+            it->kind == EXPECT_CHECK && count_heirs(scenario, which, i) > 0 && cases_keep_check(it->subject);
+    }
+    for (uint32_t i = 0; i < scenario->workload_count && has_sessions; i++) {
+        if (scenario->workloads[i].kind == WORKLOAD_KV) {
+            cJSON *probes = designs_object_at(derive_workload(tree, i), "probes");
+            cJSON_DeleteItemFromObjectCaseSensitive(probes, "read_back");
+            cJSON_AddTrueToObject(probes, "read_back");
+        }
+    }
+}
+
 static bool states_rate(const struct scenario *scenario, const struct scenario_case *which) {
     return which->kind == CASE_LOAD && scenario->expectations[which->requirement].is_rate;
 }
@@ -474,7 +351,7 @@ static cJSON *make_tree(const struct scenario *scenario, const struct scenario_c
     keep_expectations(scenario, which, tree);
     if (which->kind != CASE_AS_WRITTEN && (which->kind != CASE_HEALTHY || cases_has_experiment(scenario))) {
         derive_drop(tree, KEY_EXPERIMENT & ~KEY_EXPECTATIONS);
-        if (has_varying_load(scenario) && !states_rate(scenario, which)) {
+        if (cases_has_varying_load(scenario) && !states_rate(scenario, which)) {
             keep_peaks(scenario, tree);
         }
         char *title = memory_format("%s · %s", scenario->title, which->name);
@@ -484,7 +361,10 @@ static cJSON *make_tree(const struct scenario *scenario, const struct scenario_c
     if (which->kind == CASE_LOAD) {
         raise_load(scenario, scenario->expectations[which->requirement].factor, tree);
     } else if (which->kind == CASE_LOSS) {
-        add_loss(scenario, which, seed, tree);
+        loss_case_write(scenario, which, seed, tree);
+    }
+    if (which->kind != CASE_AS_WRITTEN) {
+        read_back(scenario, which, tree);
     }
     return tree;
 }
@@ -507,6 +387,7 @@ static struct scenario *read_case(const struct scenario *scenario, const struct 
     if (derived != NULL) {
         inherit(derived, scenario);
         derived->seed = seed;
+        derived->loses_too_much = which->kind == CASE_LOSS && loss_case_loses_too_much(scenario, which);
     }
     return derived;
 }
@@ -532,15 +413,12 @@ struct scenario *cases_choose(struct scenario *scenario, const struct scenario_o
         }
     }
     const struct case_list list = list_cases(scenario, true);
-    uint32_t index = 0;
-    while (index < list.count && !text_is_same(list.items[index].name, name)) {
-        index++;
-    }
+    struct scenario_case which;
     struct scenario *chosen = NULL;
     if (scenario->script != NULL && errors != NULL) {
         text_add(errors, "%s: a script has no cases; expected no --case\n", scenario->path);
-    } else if (scenario->script == NULL && index < list.count) {
-        chosen = read_case(scenario, &list.items[index], scenario->seed, sets, set_count, errors);
+    } else if (scenario->script == NULL && cases_find(scenario, name, &which)) {
+        chosen = read_case(scenario, &which, scenario->seed, sets, set_count, errors);
     } else if (errors != NULL) {
         text_add(errors, "%s: --case %.100s: there is no such case; expected one of", scenario->path, name);
         for (uint32_t i = 0; i < list.count; i++) {

@@ -42,6 +42,7 @@ sources = [
   'read/load/read_ranks.c',
   'read/load/read_trace.c',
   'read/load/load_end.c',
+  'read/load/read_probes.c',
   'read/load/read_workload.c',
   'read/load/usual_feed.c',
   'read/network/homes.c',
@@ -66,6 +67,8 @@ sources = [
   'read/read_objective.c',
   'read/read_phase.c',
   'read/read_requirement.c',
+  'read/read_prices.c',
+  'read/read_servers.c',
   'read/read_sometimes.c',
   'read/read_system.c',
   'read/read_target.c',
@@ -81,6 +84,7 @@ reader_lib = static_library('reader', is_tuned ? run_command(join, sources, chec
   addition_lists['reader'], c_args: small_args + seed_args, include_directories: root_includes, dependencies: [cjson, zlib])
 sources = [
   'cases.c',
+  'loss_case.c',
   'change.c',
   'common_name.c',
   'derive.c',

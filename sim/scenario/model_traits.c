@@ -160,3 +160,12 @@ int64_t traits_write_count(const struct system_config *system) {
     const int64_t count = least >= 0 ? least : traits_integer(system, "n") / 2 + 1;
     return w > count ? w : count;
 }
+
+uint32_t count_copies(const struct system_config *system) {
+    const struct traits traits = {.model = system->model, .params = system->params};
+    const struct model_trait *replicas = traits_next(&traits, TRAIT_REPLICAS, NULL);
+    if (replicas != NULL) {
+        return (uint32_t)traits_integer(system, replicas->parameter);
+    }
+    return traits_have(&traits, TRAIT_COPIES) ? system->nodes - (uint32_t)traits_integer(system, "arbiters") : 0;
+}

@@ -32,4 +32,6 @@ bool traits_need_lease(const struct traits *traits);
 const char *traits_lease_setting(const struct model *model);    /* such as "reads=lease"; NULL: it has none */
 int64_t traits_write_count(const struct system_config *system); /* "w", raised to "least_w"; 0: it has neither */
 
+uint32_t count_copies(const struct system_config *system); /* of each key; 0: its model does not say */
+
 #endif

@@ -17,6 +17,7 @@
 
 struct challenge;
 struct cJSON;
+struct interval;
 struct check_subject;  /* only the extension `services` defines it */
 struct service_design; /* likewise */
 struct setting_guess;  /* sim/scenario/guess.h */
@@ -37,6 +38,9 @@ enum expectation_kind {
     EXPECT_STAY,
     EXPECT_LINES /* of a script; it is the last one, and not in "expect" */
 };
+
+#define WINDOW_AFTER_LOSS "after-loss"
+#define CLIENTS_EACH "each"
 
 enum loss_unit { LOSS_OF_NODE, LOSS_OF_ZONE, LOSS_OF_REGION };
 
@@ -60,14 +64,17 @@ struct expectation {
     const char *goal;       /* the expectation in the author's words; NULL: none */
     uint32_t line, column;  /* position in the file */
 
-    struct request_scope scope; /* metric, stay_in: its "clients" and "keys" */
-    const char *clients, *keys; /* the same as they are written; NULL: all */
-    bool needs_case;            /* only a derived scenario can judge it (cases.h) */
-    enum loss_unit unit;        /* survive */
-    sim_time rto, rpo;          /* survive */
-    double factor;              /* load: on all arrival rates */
-    bool is_rate;               /* load: it is written as a rate, and not as a factor */
-    const bool *allowed_places; /* stay_in: by region or zone */
+    struct request_scope scope;        /* metric, stay_in: its "clients" and "keys" */
+    const char *clients, *keys;        /* the same as they are written; NULL: all */
+    bool is_for_each;                  /* metric: it must hold for the clients of each region */
+    bool is_after_loss;                /* metric: its window is the end of the load, after a loss */
+    bool needs_case;                   /* only a derived scenario can judge it (cases.h) */
+    enum loss_unit unit;               /* survive */
+    sim_time rto, rpo;                 /* survive */
+    struct reconnect_config reconnect; /* survive */
+    double factor;                     /* load: on all arrival rates */
+    bool is_rate;                      /* load: it is written as a rate, and not as a factor */
+    const bool *allowed_places;        /* stay_in: by region or zone */
 };
 
 /* The findings that "allow" or "deny" names. */
@@ -104,6 +111,18 @@ struct pods_config {
     const char *stateful_set; /* NULL: not given */
     uint32_t count;           /* number of pods with these labels; 0: as many as the system has nodes */
     uint32_t balancer;        /* the system that models the pods' Service; UINT32_MAX: none */
+};
+
+/* ---- Servers ---- */
+
+/* A machine that a user would rent. Usually it runs one node. But nodes of several systems may share it, and one node
+ * of a model may stand for several. The cost, "stay_in" and "survive" all count these. */
+struct server_config {
+    uint32_t system; /* whose prices it has */
+    uint32_t zone;   /* as in struct system_config */
+    const node_id *nodes;
+    uint32_t node_count;
+    double stored_bytes;
 };
 
 /* ---- Designs ---- */
@@ -163,6 +182,7 @@ struct scenario {
     double pacelc_available; /* share of operations that every side of a partition must serve to count as available */
     bool is_large;           /* set by "size": "large"; quick tests skip the scenario */
     bool is_changed;         /* `sets` made the scenario differ from what its author wrote */
+    bool loses_too_much;     /* as a case, it destroys a node that also stands for servers which are not lost */
     bool is_case;            /* it was derived for requirements (cases.h) */
     struct scenario_origin origin;
     const struct scenario *parent; /* whose data it shares (derive.h); NULL: it has its own */
@@ -187,8 +207,9 @@ struct scenario {
     const struct expectation *expectations;
     uint32_t expectation_count;
     struct finding_list allowed, denied;
-    const struct price *prices;
-    uint32_t price_count;
+    const struct server_config *servers; /* system by system */
+    uint32_t server_count;
+    const struct tariff *tariffs; /* by system; NULL: there are no prices */
     const struct setting_guess *guesses;
     uint32_t guess_count;
     const struct challenge *challenge; /* NULL: the scenario is not a challenge */
@@ -265,6 +286,9 @@ void scenario_free(struct scenario *scenario);
 
 /* `node` must not be a client. */
 const struct system_config *scenario_system_of(const struct scenario *scenario, node_id node);
+
+/* The time of a metric's own window; empty if that has a name which the run knows. */
+struct interval expectation_own_interval(const struct scenario *scenario, const struct expectation *expectation);
 
 bool scenario_has_programs(const struct scenario *scenario); /* whether some nodes run a user's program */
 bool scenario_expects_violation(const struct scenario *scenario);

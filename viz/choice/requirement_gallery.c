@@ -1,4 +1,4 @@
-/* The first tasks run each case with each seed. When all are taken, one more task for each cell explains it. */
+/* The first tasks run the cases, in rounds of seeds. When all are taken, one more task for each cell explains it. */
 #include "viz/choice/requirement_gallery.h"
 
 #include "sim/base/memory.h"
@@ -72,7 +72,7 @@ static void take(void *context, uint64_t task, const char *bytes, size_t length)
     } else {
         requirement_table_add(survey->table, it->row, bytes, length);
     }
-    if (has_table(survey)) {
+    if (has_table(survey) && !requirement_runs_extend(&survey->runs, survey->table)) {
         requirement_table_finish(survey->table);
     }
 }
@@ -117,6 +117,11 @@ static void free_survey(void *context) {
     derive_free_designs(survey->designs, survey->design_count);
     free(survey->runs.items);
     free(survey);
+}
+
+const struct requirement_table *requirement_gallery_table(struct gallery gallery) {
+    const struct survey *survey = gallery.state;
+    return has_table(survey) ? survey->table : NULL;
 }
 
 struct gallery requirement_gallery_open(const char *path, const char *text, const struct scenario_options *reading) {

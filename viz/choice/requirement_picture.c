@@ -164,6 +164,13 @@ static double draw(struct canvas *canvas, const struct layout *layout) {
     }
     y = draw_words(canvas, layout, MARGIN + PAD, y + 4, TYPE_AXIS, INK_FAINT, table->near_note.text);
     y = draw_reasons(canvas, layout, y) + 10;
+    for (const struct requirement_row *row = table->rows; row < table->rows + table->row_count; row++) {
+        if (row->deployment.text[0] != '\0') {
+            y = draw_words(canvas, layout, MARGIN, y, TYPE_AXIS, INK_TEXT,
+                           phrase_of("%s: %s.", row->name.text, row->deployment.text).text);
+        }
+    }
+    y += 6;
     for (uint32_t i = 0; i < table->note_count; i++) {
         y = draw_words(canvas, layout, MARGIN, y, TYPE_AXIS, INK_FAINT, table->notes[i].text);
     }

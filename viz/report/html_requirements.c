@@ -61,6 +61,11 @@ void html_requirements(const struct requirement_table *table, const struct page_
     if (table->meeting < table->row_count) {
         add_reasons(table, out);
     }
+    page_section(out, "deployments", "Deployments");
+    for (const struct requirement_row *row = table->rows; row < table->rows + table->row_count; row++) {
+        page_paragraph(out, "faint", phrase_of("%s: %s.", row->name.text, row->deployment.text).text);
+    }
+    page_section_end(out);
     page_section(out, "meanings", "What the columns mean");
     for (uint32_t i = 0; i < table->column_count; i++) {
         page_paragraph(out, "faint",

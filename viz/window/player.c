@@ -1,6 +1,7 @@
 #include "viz/window/player_internal.h"
 
 #include "sim/base/memory.h"
+#include "sim/scenario/cases.h"
 #include "viz/window/builder/examples.h"
 
 #include <stdio.h>
@@ -42,6 +43,9 @@ struct player *player_open(const char *path, const struct document_version *firs
     if (player->session == NULL || !session_work(player->session, 0)) {
         player_free(player);
         return NULL;
+    }
+    if (cases_has_requirements(player->session->shown[0])) {
+        player_show_tab(player, TAB_COMPARE);
     }
     return player;
 }

@@ -86,23 +86,35 @@ void multileader_on_update(struct node *node, struct multileader_node *ml, const
     acknowledge(node, key, message->from, update->version);
 }
 
+/* A neighbour that has not answered the last retry gets only one change. Returns whether there was any to send. */
+static bool send_again(struct node *node, struct multileader_node *ml, size_t to) {
+    const sim_time now = node_monotonic(node), retry = multileader_params(node)->retry;
+    bool has_sent = false;
+    for (uint32_t k = 0; k < ml->keys.count && !(has_sent && ml->is_silent[to]); k++) {
+        struct multileader_key *key = multileader_key_at(ml, k);
+        const struct multileader_link *link = &key->links[to];
+        if (link->acked < link->owed && now - link->sent_at >= retry) {
+            send_update(node, key, to);
+            has_sent = true;
+        }
+    }
+    return has_sent;
+}
+
 void multileader_on_ack(struct node *node, struct multileader_node *ml, const struct message *message) {
     const struct multileader_ack *ack = message->body;
-    struct multileader_link *link =
-        &multileader_key_of(node, ml, ack->key)->links[node_peer_index(node, message->from)];
+    const size_t from = node_peer_index(node, message->from);
+    struct multileader_link *link = &multileader_key_of(node, ml, ack->key)->links[from];
     link->acked = ack->version > link->acked ? ack->version : link->acked;
+    if (ml->is_silent[from]) {
+        ml->is_silent[from] = false;
+        send_again(node, ml, from);
+    }
 }
 
 void multileader_retry(struct node *node, struct multileader_node *ml) {
-    sim_time now = node_monotonic(node), retry = multileader_params(node)->retry;
-    for (uint32_t k = 0; k < ml->keys.count; k++) {
-        struct multileader_key *key = multileader_key_at(ml, k);
-        for (size_t i = 0; i < node_count(node); i++) {
-            const struct multileader_link *link = &key->links[i];
-            if (multileader_is_neighbour(node, i) && link->acked < link->owed && now - link->sent_at >= retry) {
-                send_update(node, key, i);
-            }
-        }
+    for (size_t i = 0; i < node_count(node); i++) {
+        ml->is_silent[i] |= multileader_is_neighbour(node, i) && send_again(node, ml, i);
     }
-    node_arm(node, MULTILEADER_TIMER_RETRY, retry);
+    node_arm(node, MULTILEADER_TIMER_RETRY, multileader_params(node)->retry);
 }

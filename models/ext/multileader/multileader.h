@@ -80,6 +80,7 @@ struct multileader_key {
 struct multileader_node {
     struct node_table keys; /* struct multileader_key */
     sim_time latest;        /* highest timestamp given or seen: a hybrid clock (for MULTILEADER_REGISTER) */
+    bool is_silent[MULTILEADER_MOST_REPLICAS]; /* by neighbour: it has acknowledged nothing since the last retry */
     int32_t conflicts;
     bool is_halted;   /* a disk write failed, so the node is silent until it restarts */
     uint64_t dropped; /* local writes that were discarded immediately, because the stored timestamp was later */

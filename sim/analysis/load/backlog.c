@@ -66,9 +66,10 @@ struct interval backlogs_time(const struct scenario *scenario) {
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
         const struct workload_config *workload = &scenario->workloads[i];
         if (load_dial_turns(&dial, workload) && !is_burst(scenario, workload)) {
-            all.from = workload->from > all.from ? workload->from : all.from;
+            const sim_time from = workload_steady_from(workload);
+            all.from = from > all.from ? from : all.from;
             all.until = workload->until < all.until ? workload->until : all.until;
-            any.from = workload->from < any.from ? workload->from : any.from;
+            any.from = from < any.from ? from : any.from;
             any.until = workload->until > any.until ? workload->until : any.until;
         }
     }

@@ -29,7 +29,8 @@ bool limit_is_on_uptime(const struct expectation *limit) {
 bool limits_need_table(const struct scenario *scenario) {
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {
         const struct expectation *it = &scenario->expectations[i];
-        if (limit_is_on_short_outages(scenario, it) || limit_is_on_uptime(it) || expectation_is_rpo(it)) {
+        if (limit_is_on_short_outages(scenario, it) || limit_is_on_uptime(it) || expectation_is_rpo(it) ||
+            expectation_is_rto(it)) {
             return true;
         }
     }

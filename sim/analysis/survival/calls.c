@@ -72,6 +72,7 @@ static bool is_pinned(const struct scenario *scenario, const struct planned_call
 
 bool calls_learn(const struct scenario *scenario, const struct planned_call *call) {
     return call->policy == NULL || scenario->systems[call->system].client_nodes > 0 ||
+           (call->policy->writes_to_leader && call->request == SURVIVAL_WRITE) ||
            (route_learns(call->policy->route) && !is_pinned(scenario, call));
 }
 

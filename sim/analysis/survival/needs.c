@@ -115,7 +115,7 @@ static void collect_plan(const struct scenario *scenario, enum survival_request 
     const struct system_config *system = plan->system;
     uint32_t *regions = memory_new(system->nodes, sizeof *regions), *zones = memory_new(system->nodes, sizeof *zones);
     for (uint32_t i = 0; i < system->nodes; i++) {
-        zones[i] = needs_place_of(system, i);
+        zones[i] = system_zone_of(system, i);
         regions[i] = network_region_of(&scenario->network, zones[i]);
     }
     struct collector collector = {
@@ -199,11 +199,9 @@ void needs_lose(struct needs *needs, node_id node) {
 
 void needs_lose_place(struct needs *needs, uint32_t place) {
     const struct scenario *scenario = needs->scenario;
-    for (const struct system_config *it = scenario->systems; it < scenario->systems + scenario->system_count; it++) {
-        for (uint32_t i = 0; it->regions != NULL && i < it->nodes - it->client_nodes; i++) {
-            if (network_is_within(&scenario->network, it->regions[i], place)) {
-                needs_lose(needs, it->first_node + i);
-            }
+    for (const struct server_config *it = scenario->servers; it < scenario->servers + scenario->server_count; it++) {
+        for (uint32_t i = 0; i < it->node_count && network_is_within(&scenario->network, it->zone, place); i++) {
+            needs_lose(needs, it->nodes[i]);
         }
     }
 }

@@ -41,7 +41,8 @@ struct needs {
     bool *is_lost;             /* by node */
     node_id *lost;             /* in the order of their loss */
     uint32_t lost_count;
-    uint64_t loss; /* a number that changes with the lost nodes */
+    bool loses_zones; /* the lost places are zones, also if one is all that its region has */
+    uint64_t loss;    /* a number that changes with the lost nodes */
     /* Whether a last attempt is in time can depend on luck. Usually, backoffs have their mean length, and the nearest
      * node takes over. With bad luck, they are long, and the farthest one does. */
     bool is_unlucky, can_luck_matter;

@@ -109,7 +109,8 @@ static bool is_in_any(const struct network_config *network, uint32_t place, cons
     return false;
 }
 
-/* Returns the system to blame if the loss of these places is fatal, and otherwise NULL. */
+/* Returns the system to blame if the loss of these places is fatal, and otherwise NULL. Users stay if only the one zone
+ * of their region is lost. */
 static const struct system_config *lose_places(struct needs *needs, const struct client_calls *calls,
                                                const uint32_t *lost, uint32_t count) {
     const struct network_config *network = &needs->scenario->network;
@@ -122,7 +123,9 @@ static const struct system_config *lose_places(struct needs *needs, const struct
         has_others = !is_in_any(network, calls->items[i].place, lost, count);
     }
     for (uint32_t i = 0; i < calls->count && is_served; i++) {
-        if (!has_others || !is_in_any(network, calls->items[i].place, lost, count)) {
+        const uint32_t place = calls->items[i].place;
+        const bool stays = needs->loses_zones && network_region_of(network, place) == place;
+        if (!has_others || stays || !is_in_any(network, place, lost, count)) {
             is_served = calls_are_served(needs, &calls->items[i], &outcome);
         }
     }
@@ -169,8 +172,13 @@ static struct places sort_places(struct needs *needs, const struct places *all, 
 static uint32_t judge_places(struct needs *needs, const struct client_calls *calls, const struct places *all,
                              struct survival_limit *limit, uint32_t *fatal_count, bool *is_cut_short) {
     for (uint32_t i = 0; i < all->count; i++) {
-        limit->is_fatal[all->items[i]] = lose_places(needs, calls, &all->items[i], 1) != NULL;
-        *fatal_count += limit->is_fatal[all->items[i]];
+        const uint32_t place = all->items[i];
+        const bool is_fatal = lose_places(needs, calls, &all->items[i], 1) != NULL;
+        assert(place < MOST_REGIONS);
+        if (!needs->loses_zones || network_region_of(&needs->scenario->network, place) != place) {
+            limit->is_fatal[place] = is_fatal;
+        }
+        *fatal_count += is_fatal;
     }
     if (*fatal_count > 0 || all->count == 0) {
         return 0;
@@ -199,14 +207,14 @@ static void list_places(const struct needs *needs, const bool *is_reached, struc
     for (uint32_t i = 0; i < needs->scenario->system_count * SURVIVAL_REQUESTS; i++) {
         for (uint32_t node = 0;
              is_reached[i] && node < needs->plans[i].system->nodes - needs->plans[i].system->client_nodes; node++) {
-            const uint32_t place = needs_place_of(needs->plans[i].system, node);
+            const uint32_t place = system_zone_of(needs->plans[i].system, node);
             if (place != CONFIG_NO_REGION) {
                 is_zone[place] = is_region[network_region_of(network, place)] = true;
             }
         }
     }
     zones->count = regions->count = 0;
-    for (uint32_t place = 0; place < network->region_count; place++) {
+    for (uint32_t place = 0; place < network->region_count + network->implied_count; place++) {
         if (is_zone[place]) {
             zones->items[zones->count++] = place;
         }
@@ -369,11 +377,11 @@ static bool is_at_risk(const struct network_config *network, const struct system
                        const struct survival_limit *writes) {
     const node_id *members = &plan->members[risk.first], first = plan->system->first_node;
     for (uint32_t i = 0; i < 2 * risk.count; i++) {
-        const uint32_t zone = needs_place_of(plan->system, members[i / 2] - first);
+        const uint32_t zone = system_zone_of(plan->system, members[i / 2] - first);
         const uint32_t place = i % 2 == 0 ? zone : network_region_of(network, zone);
         uint32_t there = 0;
         for (uint32_t k = 0; k < risk.count && place != CONFIG_NO_REGION && !writes->is_fatal[place]; k++) {
-            there += network_is_within(network, needs_place_of(plan->system, members[k] - first), place);
+            there += network_is_within(network, system_zone_of(plan->system, members[k] - first), place);
         }
         if (there >= risk.least) {
             return true;
@@ -417,16 +425,11 @@ static void judge_limit(struct needs *needs, const struct client_calls *calls, c
     limit->is_out_of_reach =
         limit->nodes == 0 && !limit->has_more_nodes && is_out_of_reach(needs, calls, limit->fatal_nodes[0]);
     limit->regions = judge_places(needs, calls, regions, limit, &limit->fatal_regions, &limit->has_more_regions);
-    if (zones != NULL) {
-        limit->zones = judge_places(needs, calls, zones, limit, &limit->fatal_zones, &limit->has_more_zones);
-    } else {
-        limit->zones = limit->regions;
-        limit->fatal_zones = limit->fatal_regions;
-        limit->has_more_zones = limit->has_more_regions;
-    }
+    needs->loses_zones = true;
+    limit->zones = judge_places(needs, calls, zones, limit, &limit->fatal_zones, &limit->has_more_zones);
+    needs->loses_zones = false;
 }
 
-/* `zones` is NULL if the design has none. */
 static void judge_with_any_luck(struct needs *needs, const struct client_calls *calls, const struct places *zones,
                                 const struct places *regions, struct survival_limit *limit) {
     struct survival_limit unlucky = *limit;
@@ -495,8 +498,7 @@ struct survival survival_of(const struct scenario *scenario) {
         zones.count != regions.count || memcmp(zones.items, regions.items, zones.count * sizeof *zones.items) != 0;
     for (enum access access = ACCESS_READ; access < ACCESS_COUNT; access++) {
         if (survival.of[access].is_known) {
-            judge_with_any_luck(needs, &calls[access], survival.has_zones ? &zones : NULL, &regions,
-                                &survival.of[access]);
+            judge_with_any_luck(needs, &calls[access], &zones, &regions, &survival.of[access]);
         }
         free(calls[access].items);
     }

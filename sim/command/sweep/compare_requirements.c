@@ -18,6 +18,7 @@
 #include "viz/report/html_requirements.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 /* A task is one case with one seed. */
 struct survey {
@@ -25,7 +26,7 @@ struct survey {
     struct scenario *designs[COMPARISON_DESIGNS];
     uint32_t design_count;
     struct requirement_runs runs;
-    uint64_t done;
+    uint64_t done, round_begins; /* runs; the seeds of a round depend on the results before it */
     struct requirement_table *table;
     bool has_crashed;
 };
@@ -113,7 +114,7 @@ static void add_replay(const struct survey *survey, uint32_t row, const char *na
 
 static int run_task(void *context, uint64_t task, struct text *out) {
     const struct survey *survey = context;
-    const struct requirement_run *it = &survey->runs.items[task];
+    const struct requirement_run *it = &survey->runs.items[survey->round_begins + task];
     case_results_run(survey->designs[it->row], &it->which, it->seed, out);
     return 0;
 }
@@ -128,7 +129,7 @@ static void show_progress(const struct survey *survey) {
 
 static bool take_result(void *context, const struct worker_result *result) {
     struct survey *survey = context;
-    const struct requirement_run *it = &survey->runs.items[result->task];
+    const struct requirement_run *it = &survey->runs.items[survey->round_begins + result->task];
     if (result->status != 0) {
         struct text replay = {0};
         add_replay(survey, it->row, it->which.name, it->seed, &replay);
@@ -152,15 +153,18 @@ static struct requirement_cell *cell_of(const struct survey *survey, uint64_t ta
 static int explain_cell(void *context, uint64_t task, struct text *out) {
     const struct survey *survey = context;
     struct case_result result = cell_of(survey, task)->worst;
+    result.events = 0;
     case_results_explain(survey->designs[task / survey->table->column_count], &result);
-    text_add(out, "%s", result.reason.text);
+    text_add_bytes(out, (const char *)&result, sizeof result);
     return 0;
 }
 
 static bool take_explanation(void *context, const struct worker_result *result) {
     struct survey *survey = context;
     if (result->status == 0) {
-        cell_of(survey, result->task)->worst.reason = phrase_of("%s", result->bytes);
+        const struct case_result explained = case_results_at(result->bytes, 0);
+        cell_of(survey, result->task)->worst.reason = explained.reason;
+        survey->table->events += explained.events;
     } else {
         fprintf(stderr, "spacelike compare: a run has crashed. %s\n", result->note);
         survey->has_crashed = true;
@@ -170,7 +174,7 @@ static bool take_explanation(void *context, const struct worker_result *result) 
 
 /* ---- Showing ---- */
 
-/* The failure of the design that is nearest to passing. */
+/* The run in which a winner is nearest to a limit, or else a failure of the design that is nearest to passing. */
 static void print_next(const struct survey *survey) {
     const struct requirement_table *table = survey->table;
     struct text next = {0};
@@ -179,7 +183,8 @@ static void print_next(const struct survey *survey) {
         uint32_t failures = 0;
         for (uint32_t i = 0; i < table->column_count; i++) {
             const struct case_result *it = &table->rows[row].cells[i].worst;
-            first = it->verdict != VERDICT_HOLDS && failures++ == 0 ? it : first;
+            const bool is_nearer = failures == 0 && (first == NULL || it->strain > first->strain);
+            first = (it->verdict != VERDICT_HOLDS && failures++ == 0) || is_nearer ? it : first;
         }
         if (first != NULL && failures < fewest) {
             fewest = failures;
@@ -194,10 +199,7 @@ static void print_next(const struct survey *survey) {
 }
 
 static void print_verdict(const struct requirement_table *table) {
-    const struct phrase rest =
-        phrase_of(" · %u of %u design%s meet%s all requirements · %llu seed%s", table->meeting, table->row_count,
-                  table->row_count == 1 ? "" : "s", table->meeting == 1 || table->row_count == 1 ? "s" : "",
-                  (unsigned long long)table->seeds, table->seeds == 1 ? "" : "s");
+    const struct phrase rest = phrase_of(" · %.*s", (int)strlen(table->headline.text) - 1, table->headline.text);
     report_last_line(table->verdict, (struct last_line){.warnings = 0}, rest.text, stdout);
 }
 
@@ -268,8 +270,11 @@ static enum exit_status run_survey(struct survey *survey) {
     const double started = wall_seconds();
     survey->table = requirement_table_new(survey->designs, survey->design_count);
     stop_watch();
-    show_progress(survey);
-    workers_run(survey->runs.count, options_jobs(survey->line), run_task, take_result, survey);
+    do {
+        survey->round_begins = survey->done;
+        show_progress(survey);
+        workers_run(survey->runs.count - survey->done, options_jobs(survey->line), run_task, take_result, survey);
+    } while (survey->done == survey->runs.count && requirement_runs_extend(&survey->runs, survey->table));
     const int stopped = stop_end();
     progress_clear();
     enum exit_status status = EXIT_OWN_FAULT;

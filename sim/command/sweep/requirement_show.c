@@ -118,7 +118,7 @@ static void print_reason(const char *reason, const char *options, FILE *to) {
         const size_t bytes = describe_line_bytes(reason, (size_t)(width > 2 * indent ? width - indent : indent));
         put_at(to, &at, indent, NULL, phrase_of("%.*s", (int)bytes, reason).text);
         reason += bytes + strspn(reason + bytes, " \n");
-        if (*reason != '\0' || at + GAP > room) {
+        if (*reason != '\0' || (options[0] != '\0' && at + GAP > room)) {
             fprintf(to, "\n");
             at = 0;
         }
@@ -155,6 +155,11 @@ void requirement_print(const struct requirement_table *table, FILE *to) {
         fprintf(to, "  %s\n", table->near_note.text);
     }
     print_reasons(table, to);
+    report_heading(&(struct report_style){.colour = wants_colour(to)}, to, "Deployments");
+    for (uint32_t row = 0; row < table->row_count; row++) {
+        fprintf(to, "%3u  ", row + 1);
+        print_reason(table->rows[row].deployment.text, "", to);
+    }
     fprintf(to, "\n");
     for (uint32_t i = 0; i < table->note_count; i++) {
         report_wrapped(to, table->notes[i].text, 0, GAP);
@@ -205,6 +210,11 @@ void requirement_add_markdown(const struct requirement_table *table, struct text
                 add_text(out, " (", requirement_case_words(&row->cells[i]).text, ")\n");
             }
         }
+    }
+    text_add(out, "\nDeployments:\n\n");
+    for (const struct requirement_row *row = table->rows; row < table->rows + table->row_count; row++) {
+        add_text(out, "- **", row->name.text, ":** ");
+        add_text(out, "", row->deployment.text, "\n");
     }
     text_add(out, "\nWhat the columns mean:\n\n");
     for (uint32_t i = 0; i < table->column_count; i++) {

@@ -25,7 +25,7 @@
 #include "sim/run/crash.h"
 #include "sim/run/script/review.h"
 #include "sim/run/words/names.h"
-#include "sim/study/cases/case_results.h"
+#include "sim/study/cases/case_seeds.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -265,31 +265,38 @@ static struct run *judge_seed(const struct scenario *scenario, const struct run_
     return run;
 }
 
-static void add_case_results(const struct test *test, const struct test_point *point, const struct run *run,
-                             const struct run_report *report, struct text *results) {
-    if (point->named_case == NULL) {
-        return;
-    }
+/* A point's case, and the design that it is a case of. */
+struct point_case {
+    struct scenario *design; /* NULL: the point is no case */
+    struct scenario_case which;
+    struct text results;
+};
+
+static struct point_case find_case(const struct test *test, const struct test_point *point) {
+    struct point_case found = {};
     struct test_point whole = *point;
     whole.sets = test->sets;
-    struct scenario *design = test_read_scenario(&whole, false, 0, NULL);
-    uint32_t count = 0;
-    struct scenario_case *cases = design != NULL ? cases_list(design, &count) : NULL;
-    for (uint32_t i = 0; i < count; i++) {
-        if (text_is_same(cases[i].name, point->named_case)) {
-            case_results_take(design, &cases[i], run, report, results);
-        }
+    found.design = point->named_case != NULL ? test_read_scenario(&whole, false, 0, NULL) : NULL;
+    if (found.design != NULL && !cases_find(found.design, point->named_case, &found.which)) {
+        scenario_free(found.design);
+        found.design = NULL;
     }
-    free(cases);
-    scenario_free(design);
+    return found;
 }
 
-static bool is_loss(const struct test_point *point) {
-    return point->named_case != NULL && strncmp(point->named_case, CASE_LOSS_PREFIX, strlen(CASE_LOSS_PREFIX)) == 0;
+/* The case of a loss that its seed with this number, from 0, must run. False: it has had enough seeds. */
+static bool choose_next(const struct point_case *it, uint32_t number, struct scenario_case *next) {
+    const uint32_t count = (uint32_t)(it->results.length / sizeof(struct case_result));
+    struct case_result *results = memcpy(memory_new(count, sizeof *results), it->results.bytes, it->results.length);
+    const struct case_seeds seeds = case_seeds_needed(it->design, &it->which, results, count);
+    free(results);
+    *next = it->which;
+    return number < seeds.full || (number < seeds.light && cases_lighten(it->design, next));
 }
 
 static enum exit_status run_scenario_point(const struct test *test, const struct test_point *point, struct text *out) {
     const bool with_hash = test->with_hashes;
+    char case_setting[sizeof CASE_SETTING + CASE_NAME_BYTES];
     struct scenario *scenario = test_read_scenario(point, point->has_seed, point->seed, out);
     if (scenario == NULL) {
         return EXIT_INPUT;
@@ -313,20 +320,29 @@ static enum exit_status run_scenario_point(const struct test *test, const struct
         scenario->seed = sensitivity.last_seed;
         run = judge_seed(scenario, &options, report);
     }
-    struct text results = {0};
-    add_case_results(test, point, run, report, &results);
+    struct point_case of = find_case(test, point);
+    struct scenario_case next;
+    if (of.design != NULL) {
+        case_results_take(of.design, &of.which, run, report, &of.results);
+    }
     /* Each seed has another moment of a loss, so each needs its own scenario. */
-    const uint32_t seeds = is_loss(point) && !point->has_seed && !with_hash ? CASE_USUAL_SEEDS : 1;
-    for (uint32_t i = 1; i < seeds && result_verdict(run->result) == VERDICT_HOLDS; i++) {
-        struct scenario *next = test_read_scenario(point, true, scenario->seed + 1, NULL);
-        if (next != NULL) {
+    const bool chooses_seeds = of.design != NULL && of.which.kind == CASE_LOSS && !point->has_seed && !with_hash;
+    for (uint32_t i = 1; chooses_seeds && result_verdict(run->result) == VERDICT_HOLDS && choose_next(&of, i, &next);
+         i++) {
+        /* The command that replays a failure is made from the point's settings. */
+        snprintf(case_setting, sizeof case_setting, CASE_SETTING "%s", next.name);
+        point->sets.items[point->sets.count - 1] = case_setting;
+        struct scenario *later = test_read_scenario(point, true, scenario->seed + 1, NULL);
+        if (later != NULL) {
             run_free(run);
             scenario_free(scenario);
-            scenario = next;
+            scenario = later;
             run = judge_seed(scenario, &options, report);
-            add_case_results(test, point, run, report, &results);
+            case_results_take(of.design, &next, run, report, &of.results);
         }
     }
+    scenario_free(of.design);
+    struct text results = of.results;
     enum exit_status status = exit_of_verdict(result_verdict(run->result));
     const struct failed_assertion *failed = cluster_failed_assertion(run->cluster);
     if (failed != NULL) {
@@ -339,6 +355,9 @@ static enum exit_status run_scenario_point(const struct test *test, const struct
     if (status != EXIT_HELD) {
         add_causes(point, run, out);
         add_replay(point, run->scenario, &run->options, out);
+    }
+    if (point->case_setting != NULL) {
+        point->sets.items[point->sets.count - 1] = point->case_setting;
     }
     findings_add_lines(&report->findings, out);
     if (with_hash) {

@@ -224,22 +224,54 @@ static void add_tables_to_summary(const struct test *test) {
     text_free(&tables);
 }
 
+/* The cases of one design that miss the same requirement have one cause. */
+struct failed_cases {
+    const struct test_point *first;
+    size_t more;
+};
+
+/* True: the failure number `count` is told by an earlier one, and is gone. */
+static bool merge_case(struct failed_cases *failed, struct github_failure *failures, size_t count,
+                       const struct test_point *point) {
+    for (size_t i = 0; i < count && point->named_case != NULL; i++) {
+        if (test_points_share_design(failed[i].first, point) && failed[i].first->status == point->status &&
+            failures[i].line == failures[count].line && failures[i].column == failures[count].column) {
+            failed[i].more++;
+            free((char *)(uintptr_t)failures[count].label); // NOLINT(performance-no-int-to-ptr)
+            return true;
+        }
+    }
+    failed[count].first = point;
+    return false;
+}
+
 void test_tell_github(const struct test *test) {
     struct github_failure *failures = memory_new(test->point_count + 1, sizeof *failures);
+    struct failed_cases *failed = memory_new(test->point_count + 1, sizeof *failed);
     const size_t points = test->point_count - test->step_count; /* the steps of a job tell of themselves */
-    size_t count = 0, cases = 0;
+    size_t count = 0, cases = 0, passed = 0;
     for (size_t i = 0; i < points; i++) {
         const struct test_point *point = &test->points[i];
         cases += point->skipped == NULL;
+        passed += point->skipped == NULL && point->status == EXIT_HELD;
         if (point->skipped == NULL && point->status != EXIT_HELD) {
             failures[count] = (struct github_failure){.path = point->path,
                                                       .label = test_label_of(point),
                                                       .output = point->output != NULL ? point->output : ""};
-            find_expectation(point, &failures[count++]);
+            find_expectation(point, &failures[count]);
+            count += !merge_case(failed, failures, count, point);
         }
     }
+    for (size_t i = 0; i < count; i++) {
+        if (failed[i].more > 0) {
+            char *own = (char *)(uintptr_t)failures[i].label; // NOLINT(performance-no-int-to-ptr)
+            failures[i].label = memory_format("%s, and %zu more like it", own, failed[i].more);
+            free(own);
+        }
+    }
+    free(failed);
     struct text heading = {0};
-    text_add(&heading, "Spacelike: %zu of %zu passed", cases - count, cases);
+    text_add(&heading, "Spacelike: %zu of %zu passed", passed, cases);
     if (cases < points) {
         text_add(&heading, ", %zu skipped", points - cases);
     }

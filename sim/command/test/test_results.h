@@ -89,4 +89,9 @@ enum exit_status test_write_report(const struct test *test, const char *path, co
 void test_tell_github(const struct test *test);
 void test_print_json(const struct test *test, bool is_stopped);
 
+static inline bool test_points_share_design(const struct test_point *one, const struct test_point *other) {
+    return one->about == other->about &&
+           (one->named_design == NULL || text_is_same(one->named_design, other->named_design));
+}
+
 #endif

@@ -1,8 +1,11 @@
 /* Shows the designs of a scenario side by side, in a file. */
+#include "sim/command/base/pages/page.h"
 #include "sim/command/sweep/choice_show.h"
 #include "sim/command/view/view.h"
 #include "sim/host/workers.h"
 #include "viz/choice/choice_gallery.h"
+#include "viz/choice/requirement_gallery.h"
+#include "viz/choice/requirement_picture.h"
 
 #include <sys/stat.h>
 
@@ -55,6 +58,45 @@ static enum exit_status show_designs(const struct view_order *order, const char 
     return status;
 }
 
+static enum exit_status write_requirements(const struct view_order *order, const struct requirement_table *table) {
+    if (table == NULL) {
+        return usage_error(order->command, "%s has no table of requirements; spacelike compare says why",
+                           order->operand);
+    }
+    return page_write_picture(order->command, order->path, requirement_picture(table, order->form, order->theme))
+               ? EXIT_HELD
+               : EXIT_INPUT;
+}
+
+struct round {
+    struct gallery gallery; /* first, for run_task and take_result */
+    uint64_t first;
+};
+
+static int run_in_round(void *context, uint64_t task, struct text *out) {
+    return run_task(context, ((struct round *)context)->first + task, out);
+}
+
+static bool take_in_round(void *context, const struct worker_result *result) {
+    struct worker_result numbered = *result;
+    numbered.task += ((struct round *)context)->first;
+    return take_result(context, &numbered);
+}
+
+/* False: the scenario has no requirements. */
+static bool show_requirements(const struct view_order *order, const char *text, enum exit_status *status) {
+    struct round round = {requirement_gallery_open(order->operand, text, &order->reading), 0};
+    if (round.gallery.kind == NULL) {
+        return false;
+    }
+    for (uint64_t end; (end = round.gallery.kind->task_count(round.gallery.state)) > round.first; round.first = end) {
+        workers_run(end - round.first, 0, run_in_round, take_in_round, &round);
+    }
+    *status = write_requirements(order, requirement_gallery_table(round.gallery));
+    round.gallery.kind->free(round.gallery.state);
+    return true;
+}
+
 /* Whether an option asks for one run, or for another chart. */
 static bool asks_for_more(const struct view_order *order) {
     const struct scenario_options *reading = &order->reading;
@@ -80,9 +122,16 @@ bool view_choice(const struct view_order *order, enum exit_status *status) {
     const bool is_result = cJSON_IsArray(designs) && cJSON_GetNumberValue(json_get(source.tree, "schema")) == 1 &&
                            !order->reading.has_seed && order->reading.set_count == 0;
     struct choice *stored = is_result ? choice_of_json(source.tree) : NULL;
-    const bool is_shown = is_scenario || stored != NULL;
-    if (is_shown) {
+    const bool is_usual = order->charts == NULL && order->path != NULL;
+    struct requirement_table *table = is_result && is_usual ? requirement_table_of_json(source.tree) : NULL;
+    bool is_shown = is_usual && text != NULL && !is_result && show_requirements(order, text, status);
+    if (table != NULL) {
+        *status = write_requirements(order, table);
+        requirement_table_free(table);
+        is_shown = true;
+    } else if (!is_shown && (is_scenario || stored != NULL)) {
         *status = is_scenario ? show_designs(order, text) : write_picture(order, stored);
+        is_shown = true;
     }
     choice_free(stored);
     source_free(&source);

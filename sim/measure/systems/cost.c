@@ -2,11 +2,9 @@
 #include "sim/measure/time/interval.h"
 #include "sim/measure/value.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
-
-const char *const measures_price_names[] = {"node_hour", "cross_region_gib", "network_gib",
-                                            "disk_gib",  "million_syncs",    NULL};
 
 static uint64_t count_done(const struct query *query) {
     struct tally_choice choice = value_clients(query);
@@ -74,49 +72,58 @@ bool cost_queue(const struct query *query, double *value) {
     return query->is_all && weight > 0;
 }
 
-static double amount_of(const struct cluster *cluster, const char *price, double hours) {
-    const double gib = 1073741824.0;
-    struct traffic traffic = cluster_traffic(cluster);
-    double amounts[] = {(double)cluster_node_count(cluster) * hours, (double)traffic.cross_region_bytes / gib,
-                        (double)traffic.bytes_sent / gib, (double)traffic.disk_bytes / gib,
-                        (double)traffic.disk_syncs / 1e6};
-    for (uint32_t i = 0; measures_price_names[i] != NULL; i++) {
-        if (strcmp(measures_price_names[i], price) == 0) {
-            return amounts[i];
+struct bill measures_bill(const struct cluster *cluster, const struct tariff *tariffs, double hours) {
+    constexpr double gib = 1073741824.0;
+    struct bill bill = {};
+    for (uint32_t i = 0; i < cluster_configuration(cluster)->system_count; i++) {
+        const struct tariff *it = &tariffs[i];
+        const double *prices = it->prices;
+        const struct traffic used = cluster_traffic_of_systems(cluster)[i];
+        const double reads = it->has_rates ? it->reads_per_s * 3600 * hours : (double)used.reads;
+        const double writes = it->has_rates ? it->writes_per_s * 3600 * hours : (double)used.writes;
+        if (it->service_regions == 0) {
+            bill.servers += prices[PRICE_NODE_HOUR] * it->servers * hours;
+            bill.traffic += (prices[PRICE_CROSS_REGION_GIB] * (double)used.cross_region_bytes +
+                             prices[PRICE_NETWORK_GIB] * (double)used.bytes_sent) /
+                            gib;
+            bill.storage += prices[PRICE_DISK_GIB] * (double)used.disk_bytes / gib +
+                            prices[PRICE_MILLION_SYNCS] * (double)used.disk_syncs / 1e6;
         }
+        bill.storage += prices[PRICE_STORED_GIB_MONTH] * it->stored_bytes / gib * hours / HOURS_OF_MONTH;
+        bill.requests += (prices[PRICE_MILLION_READS] * reads +
+                          prices[PRICE_MILLION_WRITES] * writes * fmax(it->service_regions, 1)) /
+                         1e6;
+        bill.total = it->lacks_prices ? (double)NAN : bill.total;
     }
-    return 0;
+    bill.total += bill.servers + bill.traffic + bill.storage + bill.requests;
+    return bill;
 }
 
-double measures_money(const struct cluster *cluster, const struct price *prices, uint32_t price_count, double hours) {
-    double money = 0;
-    for (uint32_t i = 0; i < price_count; i++) {
-        money += prices[i].amount * amount_of(cluster, prices[i].name, hours);
-    }
-    return money;
-}
-
-static double money_of(const struct query *query, double hours) {
-    const struct measures_config *config = query->filter.evidence->config;
-    return measures_money(query->measures->cluster, config->prices, config->price_count, hours);
+/* False: it has no price. */
+static bool find_money(const struct query *query, double *hours, double *money) {
+    const struct tariff *tariffs = query->filter.evidence->config->tariffs;
+    *hours = (double)window_length(query->filter.window) / 3.6e12;
+    *money = tariffs != NULL ? measures_bill(query->measures->cluster, tariffs, *hours).total : (double)NAN;
+    return query->is_all && !isnan(*money);
 }
 
 bool cost_per_million(const struct query *query, double *value) {
-    uint64_t done = count_done(query);
-    double hours = (double)window_length(query->filter.window) / 3.6e12;
-    *value = done > 0 ? money_of(query, hours) / (double)done * 1e6 : 0;
-    return query->is_all && query->filter.evidence->config->price_count > 0 && done > 0;
+    double hours, money;
+    const uint64_t done = count_done(query);
+    const bool has_value = find_money(query, &hours, &money) && done > 0;
+    *value = has_value ? money / (double)done * 1e6 : 0;
+    return has_value;
 }
 
 bool cost_per_hour(const struct query *query, double *value) {
-    double hours = (double)window_length(query->filter.window) / 3.6e12;
-    *value = hours > 0 ? money_of(query, hours) / hours : 0;
-    return query->is_all && query->filter.evidence->config->price_count > 0 && hours > 0;
+    double hours, money;
+    const bool has_value = find_money(query, &hours, &money) && hours > 0;
+    *value = has_value ? money / hours : 0;
+    return has_value;
 }
 
 bool cost_per_month(const struct query *query, double *value) {
-    const double hours = 730; /* a twelfth of a year */
     const bool has_value = cost_per_hour(query, value);
-    *value *= hours;
+    *value *= HOURS_OF_MONTH;
     return has_value;
 }

@@ -454,24 +454,6 @@ struct phrase simulated_kind(const struct scenario *scenario) {
     return scenario->design != NULL ? phrase_of("%s", target.system->name) : kind;
 }
 
-struct phrase simulated_open_places(const struct scenario *scenario) {
-    cJSON *written = cJSON_Parse(scenario->designs.written);
-    const bool has_choice = scenario->network.region_count > 1 && scenario->system_count <= MOST_SYSTEMS &&
-                            scenario->systems[target_of(scenario)].model->home == NULL;
-    struct phrase list = {""};
-    for (uint32_t i = 0; i < scenario->system_count && has_choice; i++) {
-        const struct subject it = subject_of(scenario, written, i);
-        const struct spread spread = find_spread(&it, NODES_ALL);
-        if (json_get(it.written, "placement") == NULL && spread.count > 0) {
-            const struct phrase where = list_places(&it, &spread, true);
-            append(&list, "; ",
-                   scenario->system_count > 1 ? phrase_of("%s has %s", it.system->name, where.text) : where);
-        }
-    }
-    cJSON_Delete(written);
-    return list;
-}
-
 struct phrase simulated_design(const struct scenario *scenario) {
     cJSON *written = cJSON_Parse(scenario->designs.written);
     const struct subject target = subject_of(scenario, written, target_of(scenario));
@@ -597,11 +579,8 @@ struct phrase simulated_clients(const struct scenario *scenario) {
 
 /* Only if a fault restarts a node, and the reading takes a second or more. */
 static struct phrase reload_words(const struct scenario *scenario, const struct system_config *system) {
-    double bytes = 0;
+    const double bytes = system_existing_bytes(system);
     bool restarts = false;
-    for (uint32_t i = 0; i < system->existing_count; i++) {
-        bytes += (double)system->existing[i].count * system->existing[i].value_bytes * system->existing_share;
-    }
     for (const struct fault_config *it = scenario->faults; it < scenario->faults + scenario->fault_count; it++) {
         restarts = restarts || it->kind == FAULT_RESTART ||
                    (fault_harms(it->kind, HARM_DOWN) && it->length < scenario->duration);

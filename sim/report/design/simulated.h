@@ -13,8 +13,6 @@
 struct phrase simulated_kind(const struct scenario *scenario);
 /* "a node in each region*; n 3*, r 2, w 2, read_repair write_back*", and the other systems after that. */
 struct phrase simulated_design(const struct scenario *scenario);
-/* The places that the author left open: "2 in Virginia, 1 in Ireland", "store-lease has 3 in Ohio"; "": none. */
-struct phrase simulated_open_places(const struct scenario *scenario);
 /* Only the parameters that its model calls decisive (TRAIT_DECISIVE). */
 struct phrase simulated_parameters(const struct scenario *scenario);
 /* "200 requests a second, 50% reads*; 3 attempts of 700 ms* within 2.1 s*"; "": there are no clients. */

@@ -49,14 +49,20 @@ static bool has_fatal_zone(const struct network_config *network, const struct su
     return false;
 }
 
+/* The scenario does not name an implied zone, so its region stands for it if that is fatal too. */
+static bool is_listed(const struct network_config *network, const struct survival_limit *limit, uint32_t place) {
+    return limit->is_fatal[place] &&
+           (place < network->region_count || !limit->is_fatal[network_region_of(network, place)]);
+}
+
 /* "Virginia or Ireland". A fatal zone stands for its region too. */
 struct phrase survival_fatal_words(const struct scenario *scenario, const struct survival_limit *limit) {
     enum { MOST_LISTED = 4 };
     const struct network_config *network = &scenario->network;
     struct phrase list = {""};
     uint32_t count = 0;
-    for (uint32_t place = 0; place < network->region_count; place++) {
-        if (limit->is_fatal[place] && !has_fatal_zone(network, limit, place) && count++ < MOST_LISTED) {
+    for (uint32_t place = 0; place < network->region_count + network->implied_count; place++) {
+        if (is_listed(network, limit, place) && !has_fatal_zone(network, limit, place) && count++ < MOST_LISTED) {
             list = phrase_of("%s%s%s", list.text, count > 1 ? " or " : "", region_place(network, place));
         }
     }
@@ -153,8 +159,8 @@ static void put_limit(const struct scenario *scenario, const struct survival_lim
     json_put_bool(json, "at_least", limit->has_more_nodes || limit->has_more_zones || limit->has_more_regions);
     json_put_bool(json, "tight_deadline", limit->has_tight_deadline);
     json_begin_array(json, "fatal_places");
-    for (uint32_t place = 0; place < scenario->network.region_count; place++) {
-        if (limit->is_fatal[place]) {
+    for (uint32_t place = 0; place < scenario->network.region_count + scenario->network.implied_count; place++) {
+        if (is_listed(&scenario->network, limit, place)) {
             json_put_string(json, NULL, scenario->network.regions[place]);
         }
     }

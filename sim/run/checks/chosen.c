@@ -132,7 +132,8 @@ enum operations_needed run_operations_needed(const struct run *run) {
         const struct expectation *expectation = &scenario->expectations[i];
         const struct check *check = expectation->kind == EXPECT_CHECK ? check_find(expectation->subject) : NULL;
         needs_reads = needs_reads || expectation->kind == EXPECT_PACELC || (check != NULL && !check->ignores_reads);
-        needs_all = needs_all || (check != NULL && check->needs_all_keys) || expectation_is_rto(expectation);
+        needs_all = needs_all || (check != NULL && check->needs_all_keys) || expectation_is_rto(expectation) ||
+                    expectation->is_after_loss;
     }
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
         needs_reads = needs_reads || fault_harms(scenario->faults[i].kind, HARM_PARTITION);

@@ -8,14 +8,7 @@
 static struct fair_places regions_of_nodes(const struct network_config *network, const cJSON *system) {
     const struct fair_places places = fair_read_places(network, json_get(system, "placement"));
     const uint32_t nodes = fair_count_of(json_get(system, "nodes"));
-    struct fair_places regions = {.count = 0};
-    for (uint32_t i = 0; i < places.count && (nodes == 0 || i < nodes); i++) {
-        const uint32_t region = network_region_of(network, places.regions[i]);
-        if (!fair_has_place(&regions, region)) {
-            regions.regions[regions.count++] = region;
-        }
-    }
-    return regions;
+    return fair_regions_of(network, places.regions, nodes > 0 && nodes < places.count ? nodes : places.count);
 }
 
 /* Depends on: the number of clients, and the places of their target. */

@@ -11,7 +11,7 @@ static bool asks_nearest(const struct fair_facts *facts, const cJSON *workload) 
     const struct model *model = facts->traits.model;
     const char *route = cJSON_GetStringValue(json_get(workload, "route"));
     if (route != NULL) {
-        return strcmp(route, "nearest") == 0;
+        return text_has_word("nearest nearest-reads", route);
     }
     if (json_get(facts->system, "homes") != NULL) { /* they ask gateways */
         return true;
@@ -87,7 +87,7 @@ static bool has_usual_route(const struct fair_facts *facts, const cJSON *workloa
         return true;
     }
     const char *route = cJSON_GetStringValue(json_get(workload, "route"));
-    const char *usual = facts->traits.model->is_spread ? "leader nearest key" : "leader nearest";
+    const char *usual = facts->traits.model->is_spread ? "leader nearest key" : "leader nearest nearest-reads";
     return route != NULL && text_has_word(usual, route);
 }
 
@@ -197,6 +197,14 @@ static bool needs_route_by_key(const struct fair_facts *facts, const struct fair
     return json_get(workload, "route") == NULL && plan->replicas > 0 && plan->replicas < plan->nodes;
 }
 
+/* A setting for reads does not change where writes go. But a node that passes writes on may owe its clients an order
+ * between those and their reads, and gateways have no leader. */
+static bool writes_to_leader(const struct fair_facts *facts) {
+    const struct model *model = facts->traits.model;
+    return model->has_leader && !model->is_spread && json_get(facts->system, "homes") == NULL &&
+           !traits_apply(&facts->traits, "forwards=true") && !traits_apply(&facts->traits, "reads=local|sync");
+}
+
 /* The route depends on: how the model reads, the product, the replicas, and whether the clients have regions. */
 cJSON *fair_decide_clients(const struct fair_facts *facts, const struct fair_plan *plan, const cJSON *workload,
                            struct text *own, struct text *shared) {
@@ -210,8 +218,10 @@ cJSON *fair_decide_clients(const struct fair_facts *facts, const struct fair_pla
         cJSON_AddStringToObject(added, "route", "key");
         text_add(fair_next_clause(own), "clients ask a replica of the key");
     } else if (uses_all_replicas(facts, has_regions) && json_get(workload, "route") == NULL) {
-        cJSON_AddStringToObject(added, "route", "nearest");
-        text_add(fair_next_clause(own), "clients ask the nearest node");
+        const bool is_split = writes_to_leader(facts);
+        cJSON_AddStringToObject(added, "route", is_split ? "nearest-reads" : "nearest");
+        text_add(fair_next_clause(own), is_split ? "clients read at the nearest node, and write at the leader"
+                                                 : "clients ask the nearest node");
     }
     decide_avoiding(facts, workload, added, own);
     decide_next_node(facts, workload, added);

@@ -28,4 +28,7 @@ void fair_defaults_repair_reads(struct reader *reader,
 void fair_defaults_route_clients(struct reader *reader, struct workload_config *workload);
 void fair_defaults_give_client_ports(struct reader *reader); /* once all workloads are read */
 
+/* Gives a product over several regions the model that it has there. Call it before its settings are translated. */
+void fair_defaults_choose_products(struct reader *reader);
+
 #endif

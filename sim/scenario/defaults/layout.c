@@ -32,6 +32,19 @@ static uint32_t least_nodes(const struct fair_facts *facts) {
     return fair_greater(fair_least_copies(facts, homes), (fair_greater(homes, witnesses + 1) + witnesses) | 1);
 }
 
+/* For a product with some replicas in each of several regions, unless the scenario counts nodes or replicas itself. A
+ * service is only told its regions. 0: the design is another one. */
+static uint32_t count_regional_nodes(const struct fair_facts *facts) {
+    const struct product *product = facts->product;
+    if (product == NULL || json_get(facts->system, "nodes") != NULL ||
+        fair_given_count(facts, TRAIT_REPLICAS, false) > 0 ||
+        (json_get(facts->system, "placement") != NULL && !product->is_serverless)) {
+        return 0;
+    }
+    const uint32_t regions = fair_regions_of_system(facts->system, &facts->users).count;
+    return regions > 1 ? regions * product->region_replicas : 0;
+}
+
 /* Depends on: the placement, or else the number of places with clients, and the stated members, replicas and quorums.
  */
 static void decide_nodes(const struct fair_facts *facts, struct fair_plan *plan) {
@@ -40,7 +53,9 @@ static void decide_nodes(const struct fair_facts *facts, struct fair_plan *plan)
     const bool is_fixed = facts->traits.model->is_single || json_get(facts->system, "nodes") != NULL ||
                           (facts->product != NULL && facts->product->counting != PRODUCT_COUNTS_AS_MODEL &&
                            facts->product->counting != PRODUCT_COUNTS_VOTERS);
-    if (cJSON_IsArray(placement) && placement->child != NULL) {
+    if (count_regional_nodes(facts) > 0) {
+        plan->nodes = count_regional_nodes(facts);
+    } else if (cJSON_IsArray(placement) && placement->child != NULL) {
         plan->nodes = (uint32_t)cJSON_GetArraySize(placement);
     } else if (traits_have(&facts->traits, TRAIT_COPIES)) {
         plan->nodes = least_nodes(facts) + has_master;
@@ -96,7 +111,9 @@ static void decide_places(const struct fair_facts *facts, struct fair_plan *plan
         return;
     }
     const struct fair_places witnesses = find_witness_regions(facts);
-    if (witnesses.count > 0 && witnesses.count < plan->nodes && plan->nodes <= FAIR_MOST_PLACES) {
+    if (count_regional_nodes(facts) > 0) {
+        plan->places = fair_regions_of_system(facts->system, &facts->users);
+    } else if (witnesses.count > 0 && witnesses.count < plan->nodes && plan->nodes <= FAIR_MOST_PLACES) {
         plan->places = place_with_witnesses(facts, plan, &witnesses);
     } else {
         plan->places = arrange(
@@ -109,7 +126,7 @@ static void decide_places(const struct fair_facts *facts, struct fair_plan *plan
     }
     for (uint32_t i = 0; i < plan->places.count && witnesses.count == 0; i++) {
         const uint32_t region = plan->places.regions[i];
-        if (!fair_has_clients(&facts->users, region)) {
+        if (!fair_has_clients(&facts->users, region) && count_regional_nodes(facts) == 0) {
             text_add(&plan->own, " (%s breaks ties; any place of the scenario without clients can)",
                      network->regions[region]);
             break;
@@ -174,7 +191,9 @@ static void decide_leader(const struct fair_facts *facts, struct fair_plan *plan
         facts->users.home_count == 0 || plan->nodes == 0) {
         return;
     }
-    const struct fair_places ranked = fair_rank_candidates(facts, plan);
+    const struct fair_places candidates = fair_rank_candidates(facts, plan);
+    /* To hand over between zones would stop the service once more, and gain nothing. */
+    const struct fair_places ranked = fair_regions_of(network, candidates.regions, candidates.count);
     if (ranked.count == 0) {
         return; /* the model will refuse so many witnesses */
     }

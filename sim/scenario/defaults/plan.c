@@ -2,6 +2,7 @@
 
 #include "sim/scenario/designs.h"
 #include "sim/scenario/places/region_names.h"
+#include "sim/scenario/product/product_setting.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -114,45 +115,90 @@ void fair_say_time(struct text *words, const char *what, sim_time time) {
 
 /* ---- The system ---- */
 
-/* Whether the nodes are, or will be, in more than one region. Zones of one region count as one. */
-static bool spans_regions(const cJSON *system, const struct fair_users *users) {
-    const cJSON *placement = json_get(system, "placement");
-    struct fair_places places = fair_read_places(users->network, placement);
-    if (placement == NULL) {
-        places.count = users->home_count;
-        memcpy(places.regions, users->homes, places.count * sizeof *places.regions);
-    }
-    for (uint32_t i = 1; i < places.count; i++) {
-        if (network_region_of(users->network, places.regions[i]) !=
-            network_region_of(users->network, places.regions[0])) {
-            return true;
+struct fair_places fair_regions_of(const struct network_config *network, const uint32_t *places_in, uint32_t count) {
+    struct fair_places regions = {.count = 0};
+    for (uint32_t i = 0; i < count; i++) {
+        if (!fair_has_place(&regions, network_region_of(network, places_in[i]))) {
+            regions.regions[regions.count++] = network_region_of(network, places_in[i]);
         }
     }
-    return false;
+    return regions;
 }
 
-/* Over regions, a product may be another design. Parameters of its usual model, or transactions, keep that model.
- * Depends on: the regions of the nodes, the names of the stated parameters, and the kinds of the workloads. */
-static void choose_product_row(const struct reader *reader, cJSON *system, const struct fair_users *users) {
-    const char *like = cJSON_GetStringValue(json_get(system, "like"));
-    const struct product *row = like != NULL ? product_for_regions(like) : NULL;
-    const struct model *model = row != NULL ? model_list_find(reader->options->models, row->model) : NULL;
-    if (model == NULL || json_get(system, "model") != NULL || !spans_regions(system, users)) {
-        return;
+struct fair_places fair_regions_of_system(const cJSON *system, const struct fair_users *users) {
+    const cJSON *placement = json_get(system, "placement");
+    const struct fair_places stated = fair_read_places(users->network, placement);
+    return placement != NULL ? fair_regions_of(users->network, stated.regions, stated.count)
+                             : fair_regions_of(users->network, users->homes, users->home_count);
+}
+
+/* Whether the row can have its replicas in each region, and the clients need no leader there. */
+static bool suits_replicas(const struct product *row, const struct model *model, const cJSON *root, const cJSON *system,
+                           uint32_t regions) {
+    const cJSON *placement = json_get(system, "placement");
+    bool suits = json_get(system, "nodes") == NULL &&
+                 (placement == NULL || cJSON_GetArraySize(placement) == (int)regions) &&
+                 regions * row->region_replicas <= traits_parameter(model, "n")->high;
+    for (const cJSON *load = designs_next_workload(root, NULL); load != NULL;
+         load = designs_next_workload(root, load)) {
+        const cJSON *share, *mix = json_get(load, "mix");
+        const char *ycsb = cJSON_GetStringValue(json_get(load, "ycsb"));
+        suits = suits && (ycsb == NULL || !text_is_same(ycsb, "F"));
+        cJSON_ArrayForEach(share, mix) {
+            suits = suits && share->string != NULL && text_has_word("read write delete", share->string);
+        }
     }
+    return suits;
+}
+
+/* Parameters of the product's usual model, or transactions, keep that model. */
+static bool suits_row(const struct reader *reader, const struct product *row, const cJSON *system, uint32_t regions) {
+    const struct model *model = model_list_find(reader->options->models, row->model);
     const cJSON *item, *params = json_get(system, "params"), *root = reader->source->tree;
+    if (model == NULL || (row->region_replicas > 0 && !suits_replicas(row, model, root, system, regions))) {
+        return false;
+    }
     cJSON_ArrayForEach(item, params) {
-        if (item->string == NULL || traits_parameter(model, item->string) == NULL) {
-            return;
+        struct named_setting setting;
+        if (item->string == NULL ||
+            (traits_parameter(model, item->string) == NULL && !product_setting_find(row, item->string, &setting))) {
+            return false;
         }
     }
     for (item = designs_next_workload(root, NULL); item != NULL; item = designs_next_workload(root, item)) {
         const char *kind = cJSON_GetStringValue(json_get(item, "kind"));
         if (kind == NULL || !text_has_word("kv staleness", kind) || json_get(item, "lifetime") != NULL) {
-            return;
+            return false;
         }
     }
-    designs_add(system, "model", cJSON_CreateString(row->model));
+    return true;
+}
+
+/* Over regions, a product may be another design.
+ * Depends on: the regions of the nodes, the names of the stated parameters, and the kinds of the workloads. */
+static void choose_product_row(const struct reader *reader, cJSON *system) {
+    const char *like = cJSON_GetStringValue(json_get(system, "like"));
+    const struct fair_users users = read_users(&(struct fair_facts){
+        .reader = reader, .root = reader->source->tree, .defaults = &reader->scenario->defaults, .system = system});
+    const uint32_t regions = fair_regions_of_system(system, &users).count;
+    for (const struct product *const *row = product_table; *row != NULL && like != NULL && regions > 1; row++) {
+        if (json_get(system, "model") == NULL && (*row)->is_for_regions && product_is_named((*row)->names, like) &&
+            suits_row(reader, *row, system, regions)) {
+            designs_add(system, "model", cJSON_CreateString((*row)->model));
+        }
+    }
+}
+
+void fair_defaults_choose_products(struct reader *reader) {
+    const cJSON *root = reader->source->tree, *systems = json_get(root, "systems");
+    const bool fills = reader->source->designs != NULL || reader->scenario->defaults.fills_systems;
+    if (fills && reader->source->problems.count == 0 && cJSON_IsObject(systems)) {
+        for (cJSON *system = systems->child; system != NULL; system = system->next) {
+            if (json_get(system, "like") != NULL && designs_is_target(root, system)) {
+                choose_product_row(reader, system);
+            }
+        }
+    }
 }
 
 /* `whole` is the system with its "like" written out. */
@@ -184,7 +230,6 @@ struct fair_facts fair_read_facts(const struct reader *reader, cJSON *system) {
                                .duration = reader->scenario->duration};
     facts.users = read_users(&facts);
     facts.write_share = read_write_share(&facts);
-    choose_product_row(reader, system, &facts.users);
     facts.whole = cJSON_Duplicate(system, true);
     like_write_out(facts.whole);
     facts.product = like_product(system);

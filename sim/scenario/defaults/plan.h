@@ -59,6 +59,10 @@ uint32_t fair_count_of(const cJSON *item); /* 0: the key is missing, or the read
 uint32_t fair_greater(uint32_t a, uint32_t b);
 /* The regions that a "placement" names; none if it names anything else, which the reader will refuse. */
 struct fair_places fair_read_places(const struct network_config *network, const cJSON *placement);
+/* The different regions of these places, in their order. */
+struct fair_places fair_regions_of(const struct network_config *network, const uint32_t *places_in, uint32_t count);
+/* Those that its "placement" names, or else those with its clients. */
+struct fair_places fair_regions_of_system(const cJSON *system, const struct fair_users *users);
 /* The sum, or the greatest, of the counts that the scenario gives to the parameters of this kind. */
 uint32_t fair_given_count(const struct fair_facts *facts, enum trait_kind kind, bool adds);
 /* The trait's parameter, if the scenario leaves it open; else NULL. */

@@ -1,8 +1,6 @@
 /* The replicas of a key, and the sizes of its quorums. */
 #include "sim/scenario/defaults/plan.h"
 
-#include "sim/scenario/product/product_words.h"
-
 /* The zones of a region count as one. */
 static uint32_t count_regions(const struct fair_facts *facts, const uint32_t *places, uint32_t count) {
     const struct network_config *network = facts->users.network;
@@ -50,7 +48,7 @@ static uint32_t count_with_factor(const struct fair_facts *facts, const struct f
 
 /* For a product that counts replicas in each region; otherwise 0. */
 static uint32_t replicas_by_factor(const struct fair_facts *facts, const struct fair_plan *plan, uint32_t most) {
-    uint32_t factor = product_usual_factor(facts->product);
+    uint32_t factor = facts->product != NULL ? facts->product->region_replicas : 0;
     if (factor == 0) {
         return 0;
     }

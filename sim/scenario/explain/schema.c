@@ -6,6 +6,7 @@
 #include "sim/scenario/product/product.h"
 #include "sim/scenario/product/product_setting.h"
 #include "sim/scenario/read/additions.h"
+#include "sim/scenario/read/load/read_probes.h"
 #include "sim/scenario/upgrade.h"
 
 #include <string.h>
@@ -24,7 +25,7 @@ static const struct object_type *const own_types[] = {
     &workload_type,  &arrivals_type,  &keys_type,      &mix_type,           &retries_type,       &phase_type,
     &fault_type,     &partition_type, &one_way_type,   &trigger_type,       &random_faults_type, &expectation_type,
     &bounds_type,    &target_type,    &prices_type,    &guess_type,         &inputs_type,        &graph_type,
-    &followers_type, &limit_type,     &objective_type, &chance_type,        &machine_type};
+    &followers_type, &limit_type,     &objective_type, &chance_type,        &machine_type,       &probes_type};
 
 const struct object_type *scenario_object_type(size_t index) {
     size_t count = sizeof own_types / sizeof own_types[0];

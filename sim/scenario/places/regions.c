@@ -3,8 +3,8 @@
 #include <assert.h>
 
 const char *region_place(const struct network_config *network, uint32_t region) {
-    assert(region < network->region_count);
-    return network->notes->labels[region];
+    assert(region < network->region_count + network->implied_count);
+    return region < network->region_count ? network->notes->labels[region] : network->regions[region];
 }
 
 const struct region_location *region_location(const struct network_config *network, uint32_t region) {

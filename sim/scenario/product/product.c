@@ -36,16 +36,6 @@ const struct product *product_find(const char *name, const char *model) {
     return NULL;
 }
 
-const struct product *product_for_regions(const char *name) {
-    for (const struct product *const *row = product_table; *row != NULL; row++) {
-        const struct product *product = *row;
-        if (product->is_for_regions && product_is_named(product->names, name)) {
-            return product;
-        }
-    }
-    return NULL;
-}
-
 const char **product_list(struct arena *arena, bool needs_settings, size_t *count) {
     const char **names = NULL;
     uint32_t used = 0, capacity = 0;

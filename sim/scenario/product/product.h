@@ -211,8 +211,11 @@ struct product {
     const struct product_driver *driver; /* NULL: its clients are those of the model */
     enum product_leader leader;
     enum product_restart restart;
-    bool uses_udp;       /* all others use TCP */
-    bool is_for_regions; /* a design whose nodes are in several regions gets this row */
+    uint32_t region_replicas; /* that it usually has in each of several regions; 0: it does not count them so */
+    uint32_t servers_of_node; /* that one node of its model stands for, beyond what `counting` says; 0: one */
+    bool is_serverless;       /* it is billed by the request */
+    bool uses_udp;            /* all others use TCP */
+    bool is_for_regions;      /* a design whose nodes are in several regions gets the first such row that suits it */
 };
 
 extern const struct product *const product_table[]; /* ends with NULL */
@@ -229,8 +232,6 @@ bool product_is_named(const char *names, const char *name); /* whether `name` is
 
 /* The product's first row that has settings, for `model` unless that is NULL. Returns NULL if there is none. */
 const struct product *product_find(const char *name, const char *model);
-
-const struct product *product_for_regions(const char *name); /* NULL: the product has no such row */
 
 /* The names of all products, or of those that have settings; each once. */
 const char **product_list(struct arena *arena, bool needs_settings, size_t *count);

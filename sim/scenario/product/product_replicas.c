@@ -8,8 +8,6 @@ enum { MOST_REPLICAS = 16, MOST_STANDBYS = 63 }; /* of the models quorum and lea
 
 /* ---- Cassandra: CREATE KEYSPACE, replication ---- */
 
-enum { USUAL_FACTOR = 3 };
-
 /* The replicas in each region; without regions, the first is the only one. */
 struct factors {
     uint32_t each[MOST_REPLICAS];
@@ -175,16 +173,6 @@ void product_translate_factor(const struct given_settings *all, const cJSON *val
     if (!all->has_nodes && all->regions[0].nodes == 0) {
         cJSON_AddNumberToObject(to->stated, "nodes", replicas);
     }
-}
-
-uint32_t product_usual_factor(const struct product *product) {
-    const struct product_setting *it = product != NULL ? product->options : NULL;
-    for (; it != NULL && it->name != NULL; it++) {
-        if (it->rule != NULL && it->rule->method == PRODUCT_BY_FACTOR) {
-            return USUAL_FACTOR;
-        }
-    }
-    return 0;
 }
 
 /* ---- PostgreSQL: synchronous_standby_names ---- */

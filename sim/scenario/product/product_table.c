@@ -27,6 +27,7 @@ const struct product *const product_table[] = {
     &product_spanner,
     &product_dynamo,
     &product_dynamodb,
+    &product_dynamodb_as_quorum,
     &product_dynamodb_as_multileader,
     &product_cassandra,
     &product_scylladb,

@@ -48,8 +48,6 @@ struct formula_values product_formula_values(const struct given_settings *all, s
 /* ---- product_replicas.c ---- */
 
 void product_translate_factor(const struct given_settings *all, const cJSON *value, struct translation *to);
-/* The replicas in each region if no factor is given; 0: the product, which may be NULL, does not count so. */
-uint32_t product_usual_factor(const struct product *product);
 void product_translate_standbys(const struct given_settings *all, const cJSON *value, struct translation *to);
 
 #endif

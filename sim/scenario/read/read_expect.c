@@ -5,6 +5,7 @@
 #include "sim/measure/additions.h"
 #include "sim/measure/systems/counted.h"
 #include "sim/scenario/read/additions.h"
+#include "sim/scenario/read/load/read_probes.h"
 #include "sim/scenario/read/reader.h"
 
 #include <stdlib.h>
@@ -67,16 +68,16 @@ static const struct field expectation_fields[] = {
      .is_alternative = true,
      .schema = "{\"enum\": [\"node\", \"zone\", \"region\"]}",
      .expected = "\"node\", \"zone\" or \"region\"",
-     .meaning =
-         "Each of these in turn is cut off and destroyed, in a run of its own. The clients that are left must be "
-         "served again"},
+     .meaning = "Each of these in turn is cut off and destroyed, in a run of its own. All clients must be "
+                "served again"},
     {.name = "load",
      .type = FIELD_CUSTOM,
      .is_alternative = true,
      .schema = "{\"type\": \"string\"}",
      .expected = "a factor such as \"3x\", or a rate such as \"5000/s\"",
-     .meaning = "In a run with this load and no faults, the bounds on latency and availability must still hold, and no "
-                "backlog may grow"},
+     .meaning =
+         "In a run with this load and no faults, all limits on metrics must still hold, except on the cost and after a "
+         "loss, and no backlog may grow"},
     {.name = "stay_in",
      .type = FIELD_CUSTOM,
      .is_alternative = true,
@@ -93,11 +94,21 @@ static const struct field expectation_fields[] = {
      .schema = "{\"anyOf\": [{\"$ref\": \"#/$defs/duration\"}, {\"enum\": [\"any\"]}]}",
      .expected = "a duration, or \"any\"",
      .meaning = "With \"survive\": only the writes of this time before the loss may be lost. Default: 0s, so none"},
+    {.name = "reconnect",
+     .type = FIELD_CUSTOM,
+     .offset = offsetof(struct expectation, reconnect),
+     .read = read_reconnect,
+     .schema = RECONNECT_SCHEMA,
+     .expected = RECONNECT_EXPECTED,
+     .meaning =
+         "With \"survive\": the time until the users of a lost region go on in the nearest other one. With \"never\", "
+         "they no longer count. Default: \"usual\", which assumes 10s"},
     {.name = "clients",
      .type = FIELD_CUSTOM,
      .schema = "{\"type\": \"string\"}",
-     .expected = "a region or zone with clients",
-     .meaning = "With the latency, availability or throughput of an operation: only these clients count"},
+     .expected = "a region or zone with clients, or \"each\"",
+     .meaning = "With the latency, availability or throughput of an operation: only these clients count. \"each\" "
+                "judges every region, and shows the worst"},
     {.name = "keys",
      .type = FIELD_CUSTOM,
      .schema = "{\"type\": \"string\"}",
@@ -156,10 +167,11 @@ static const struct field expectation_fields[] = {
      .schema = "{\"anyOf\": [{\"type\": \"string\"}, {\"type\": \"object\", \"properties\": {\"from\": {\"$ref\": "
                "\"#/$defs/duration\"}, \"to\": {\"$ref\": \"#/$defs/duration\"}}, \"required\": [\"from\", \"to\"], "
                "\"additionalProperties\": false}]}",
-     .expected =
-         "a window: \"all\", \"partition\", \"healing\", \"connected\", \"normal\", the name of a fault or phase, or "
-         "{\"from\": \"10s\", \"to\": \"20s\"}",
-     .meaning = "With \"metric\": the time that the metric covers. Default: all, which starts after the warm-up"},
+     .expected = "a window: \"all\", \"partition\", \"healing\", \"connected\", \"normal\", \"after-loss\", the name "
+                 "of a fault or phase, or "
+                 "{\"from\": \"10s\", \"to\": \"20s\"}",
+     .meaning = "With \"metric\": the time that the metric covers. Default: all, which starts after the warm-up. "
+                "after-loss is the last 3 s of the load, after each loss of \"survive\""},
     {.name = "touched",
      .type = FIELD_CUSTOM,
      .object = &bounds_type,
@@ -471,7 +483,7 @@ void reader_check_window(struct reader *reader, const cJSON *at, const char *nam
     const struct scenario *scenario = reader->scenario;
     uint32_t count = 0;
     const char **names =
-        arena_alloc(&reader->source->arena, (scenario->fault_count + scenario->phase_count + 5) * sizeof *names);
+        arena_alloc(&reader->source->arena, (scenario->fault_count + scenario->phase_count + 6) * sizeof *names);
     for (uint32_t i = 0; reader_window_words[i] != NULL; i++) {
         names[count++] = reader_window_words[i];
     }
@@ -487,7 +499,18 @@ void reader_check_window(struct reader *reader, const cJSON *at, const char *nam
             return;
         }
     }
-    reader_fail_unknown(reader, at, false, "window", name, names, count);
+    names[count] = WINDOW_AFTER_LOSS;
+    reader_fail_unknown(reader, at, false, "window", name, names, count + !text_is_same(name, WINDOW_AFTER_LOSS));
+}
+
+static bool names_own_window(const struct scenario *scenario, const char *name) {
+    bool does = false;
+    for (uint32_t i = 0; i < scenario->fault_count + scenario->phase_count; i++) {
+        does |= text_is_same(i < scenario->fault_count ? scenario->faults[i].name
+                                                       : scenario->phases[i - scenario->fault_count].name,
+                             name);
+    }
+    return does;
 }
 
 struct window_ends {
@@ -508,7 +531,11 @@ static void read_window(struct reader *reader, const cJSON *item, struct expecta
     size_t mark = reader_enter(reader, "window");
     if (cJSON_IsString(window)) {
         expectation->window = arena_text(reader->arena, window->valuestring);
-        reader_check_window(reader, window, expectation->window);
+        expectation->is_after_loss = text_is_same(expectation->window, WINDOW_AFTER_LOSS) &&
+                                     !names_own_window(reader->scenario, WINDOW_AFTER_LOSS);
+        if (!expectation->is_after_loss) {
+            reader_check_window(reader, window, expectation->window);
+        }
     } else if (!cJSON_IsObject(window)) {
         reader_fail_expected(reader, window, "the name of a window, or {\"from\": \"10s\", \"to\": \"20s\"}");
     } else {
@@ -586,6 +613,7 @@ static void check_extra(struct reader *reader, const cJSON *item, enum expectati
                 {"touched", 1u << EXPECT_FAULT},
                 {"rto", 1u << EXPECT_SURVIVE},
                 {"rpo", 1u << EXPECT_SURVIVE},
+                {"reconnect", 1u << EXPECT_SURVIVE},
                 {"clients", 1u << EXPECT_METRIC},
                 {"keys", 1u << EXPECT_METRIC | 1u << EXPECT_STAY},
                 {"effect", (1u << EXPECT_SURVIVE) - 1},
@@ -597,7 +625,7 @@ static void check_extra(struct reader *reader, const cJSON *item, enum expectati
                  [EXPECT_FAULT] = {"fault", "\"touched\" with bounds in it"},
                  [EXPECT_PACELC] = {"pacelc", "\"seeds\" or \"share\""},
                  [EXPECT_SOMETIMES] = {"state", "\"seeds\" or nothing"},
-                 [EXPECT_SURVIVE] = {"loss", "\"rto\" or \"rpo\""},
+                 [EXPECT_SURVIVE] = {"loss", "\"rto\", \"rpo\" or \"reconnect\""},
                  [EXPECT_LOAD] = {"load", "bounds in expectations of their own"},
                  [EXPECT_STAY] = {"list of regions", "\"keys\" or nothing"}};
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {

@@ -5,6 +5,7 @@
 #include "sim/scenario/cases.h"
 #include "sim/scenario/places/places.h"
 #include "sim/scenario/places/region_names.h"
+#include "sim/scenario/places/regions.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -20,9 +21,22 @@ static void mark_within(const struct network_config *network, uint32_t outer, bo
     }
 }
 
+/* A city and its region mean the same. */
+static uint32_t find_place(struct reader *reader, const cJSON *at, const char *name) {
+    const struct network_config *network = &reader->scenario->network;
+    for (uint32_t region = 0; region < network->region_count && region_index(network, name) == CONFIG_NO_REGION;
+         region++) {
+        const struct place *own = place_of_name(network->regions[region], regions_cloud(network));
+        if (own != NULL && own == place_of_name(name, own->cloud)) {
+            return region;
+        }
+    }
+    return reader_region(reader, at, false, name);
+}
+
 static uint32_t read_place(struct reader *reader, const cJSON *item, const char *expected) {
     const char *name = reader_text(reader, item, expected);
-    return name != NULL ? reader_region(reader, item, false, name) : CONFIG_NO_REGION;
+    return name != NULL ? find_place(reader, item, name) : CONFIG_NO_REGION;
 }
 
 static bool has_clients(const struct scenario *scenario, const bool *marks) {
@@ -37,13 +51,39 @@ static bool has_clients(const struct scenario *scenario, const bool *marks) {
     return false;
 }
 
+static void read_each(struct reader *reader, const cJSON *item, struct expectation *expectation) {
+    const struct scenario *scenario = reader->scenario;
+    bool *marks = reader_alloc(reader, scenario->network.region_count, sizeof *marks), are_placed = true;
+    for (const struct workload_config *it = scenario->workloads; it < scenario->workloads + scenario->workload_count;
+         it++) {
+        are_placed &= it->client_regions != NULL;
+        for (uint32_t i = 0; are_placed && i < it->clients; i++) {
+            if (!marks[it->client_regions[i]]) {
+                mark_within(&scenario->network, network_region_of(&scenario->network, it->client_regions[i]), marks);
+            }
+        }
+    }
+    expectation->scope.places = marks;
+    expectation->is_for_each = true;
+    if (reader->source->problems.count == 0 && (!are_placed || scenario->workload_count == 0)) {
+        reader_fail(reader, item,
+                    "some clients are in no region; expected \"clients\" by region in each workload, such as "
+                    "{\"us-east-1\": 5}");
+    }
+}
+
 static void read_clients(struct reader *reader, const cJSON *item, struct expectation *expectation) {
     const struct network_config *network = &reader->scenario->network;
+    if (cJSON_IsString(item) && text_is_same(item->valuestring, CLIENTS_EACH) &&
+        region_index(network, CLIENTS_EACH) == CONFIG_NO_REGION) {
+        read_each(reader, item, expectation);
+        return;
+    }
     const uint32_t place = read_place(reader, item, "a region or zone with clients");
     if (place == CONFIG_NO_REGION) {
         return;
     }
-    bool *marks = reader_alloc(reader, network->region_count, sizeof *places);
+    bool *marks = reader_alloc(reader, network->region_count, sizeof *marks);
     mark_within(network, place, marks);
     expectation->scope.places = marks;
     expectation->clients = network->regions[place];
@@ -81,10 +121,11 @@ static void read_key_scope(struct reader *reader, const cJSON *item, struct expe
         }
         return;
     }
-    const uint32_t place = reader_region(reader, item, false, name);
+    const uint32_t place = find_place(reader, item, name);
     if (place == CONFIG_NO_REGION) {
         return;
     }
+    expectation->keys = reader->scenario->network.regions[place];
     expectation->scope.keys = SCOPE_KEYS_OF_HOME;
     expectation->scope.home = keys->homes[place];
     if (keys->homes[place] >= keys->home_count || network_region_of(&reader->scenario->network, place) != place) {
@@ -175,6 +216,11 @@ static void read_survive(struct reader *reader, const cJSON *item, struct expect
     expectation->unit = (enum loss_unit)unit;
     expectation->subject = units[unit];
     expectation->rto = USUAL_RTO;
+    if (json_get(item, "reconnect") == NULL) {
+        expectation->reconnect = (struct reconnect_config){true, true, USUAL_RECONNECT};
+    } else if (unit == LOSS_OF_NODE) {
+        reader_fail(reader, json_get(item, "reconnect"), "no users are lost with a node; expected no \"reconnect\"");
+    }
     read_time_limit(reader, item, "rto", &expectation->rto);
     if (rpo != NULL && text_is_same(rpo, "any")) {
         expectation->rpo = SIM_NEVER;
@@ -249,7 +295,7 @@ static void mark_named(struct reader *reader, const cJSON *at, const char *name,
 
 static void read_stay(struct reader *reader, const cJSON *item, struct expectation *expectation) {
     const struct network_config *network = &reader->scenario->network;
-    bool *marks = reader_alloc(reader, network->region_count, sizeof *places);
+    bool *marks = reader_alloc(reader, network->region_count, sizeof *marks);
     struct text names = {0};
     expectation->allowed_places = marks;
     expectation->subject = "";
@@ -295,8 +341,8 @@ static void check_among_others(struct reader *reader, const cJSON *item, const s
         reader_fail(reader, item, "\"%s\" is required above already; expected it once", own->subject);
     } else if (own->kind == EXPECT_LOAD && !has_bound) {
         reader_fail(reader, item,
-                    "nothing says what must hold under this load; expected also a bound on a latency or an "
-                    "availability, such as {\"metric\": \"write.latency.p99\", \"at_most\": \"100ms\"}");
+                    "nothing says what must hold under this load; expected also a limit on a "
+                    "metric, such as {\"metric\": \"write.latency.p99\", \"at_most\": \"100ms\"}");
     }
 }
 
@@ -305,6 +351,10 @@ void check_requirements(struct reader *reader, const cJSON *items, struct expect
         return;
     }
     const cJSON *item = items->child;
+    bool has_loss = false;
+    for (uint32_t i = 0; i < count; i++) {
+        has_loss |= expectations[i].kind == EXPECT_SURVIVE;
+    }
     for (struct expectation *it = expectations; it < expectations + count; it++, item = item->next) {
         const size_t mark = reader_enter_element(reader, (uint32_t)(it - expectations));
         const bool is_cost = it->kind == EXPECT_METRIC && text_is_same(it->subject, METRIC_MONTHLY_COST);
@@ -315,7 +365,12 @@ void check_requirements(struct reader *reader, const cJSON *items, struct expect
         } else if (it->kind == EXPECT_STAY || is_cost) {
             it->needs_case = reader->scenario->fault_count > 0; /* peaks belong to a healthy run */
         }
-        if (is_cost && reader->scenario->price_count == 0) {
+        it->needs_case |= it->is_after_loss && has_loss;
+        if (it->is_after_loss && !has_loss && reader->scenario->fault_count == 0) {
+            reader_fail(reader, json_get(item, "window"),
+                        "nothing is lost; expected also a requirement such as {\"survive\": \"region\"}, or a fault");
+        }
+        if (is_cost && reader->scenario->tariffs == NULL) {
             reader_fail(reader, item, "nothing has a price; expected \"prices\" such as {\"node_hour\": 0.5}");
         } else if ((is_cost || is_of_loss) && json_get(item, "window") != NULL) {
             reader_fail(reader, json_get(item, "window"), "%s is about a whole run; expected no \"window\"",

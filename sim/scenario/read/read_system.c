@@ -223,6 +223,17 @@ static const struct field system_fields[] = {
      .meaning =
          "For keys with homes: each home gets a group of this model, named like \"store-us-east-1\", which leads "
          "there. Clients ask the nearest gateway"},
+    {.name = "servers",
+     .type = FIELD_CUSTOM,
+     .schema = "{\"type\": \"string\"}",
+     .expected = "the name of a system",
+     .meaning = "Another system, on whose servers these nodes run: each on a different one in its own place, as far as "
+                "there are some. They are paid for once, and lost together. Default: each node has a server"},
+    {.name = "prices",
+     .role = KEY_MEASUREMENT,
+     .type = FIELD_CUSTOM,
+     .object = &prices_type,
+     .meaning = "Prices of this system, in place of the scenario's"},
     {.name = "uses",
      .type = FIELD_CUSTOM,
      .schema = "{\"type\": \"object\", \"additionalProperties\": {\"$ref\": \"#/$defs/use\"}}",

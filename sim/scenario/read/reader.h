@@ -201,6 +201,9 @@ uint32_t reader_region(struct reader *reader, const cJSON *at, bool at_key, cons
 uint32_t reader_system(struct reader *reader, const cJSON *at, const char *name);
 bool reader_message(struct reader *reader, const cJSON *at, bool at_key, const char *name); /* true: known */
 
+void read_servers(struct reader *reader); /* once the systems have their data */
+void read_prices(struct reader *reader);  /* after that */
+
 /* The kinds of targets that are allowed in a given place: bits 1 << enum selector_kind. */
 #define TARGETS_OF_LINKS (1u << SELECT_NODE | 1u << SELECT_SYSTEM | 1u << SELECT_REGION | 1u << SELECT_CLIENTS)
 #define TARGETS_OF_PARTITIONS (UINT32_MAX)

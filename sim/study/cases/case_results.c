@@ -1,10 +1,12 @@
 #include "sim/study/cases/case_results.h"
 
 #include "sim/analysis/design_facts.h"
+#include "sim/analysis/faults.h"
+#include "sim/analysis/requests.h"
 #include "sim/base/memory.h"
 #include "sim/evaluate/seed_sensitivity.h"
+#include "sim/judge/aftermath.h"
 #include "sim/judge/durability.h"
-#include "sim/measure/cut_off.h"
 #include "sim/measure/metric_name.h"
 #include "sim/report/design/product_gaps.h"
 #include "sim/report/expectation.h"
@@ -12,6 +14,7 @@
 #include "sim/report/goals.h"
 #include "sim/report/metric_words.h"
 #include "sim/report/reasons.h"
+#include "sim/scenario/loss_case.h"
 #include "sim/scenario/places/cables.h"
 #include "sim/scenario/places/region_names.h"
 #include "sim/scenario/places/regions.h"
@@ -19,6 +22,7 @@
 
 #include <assert.h>
 #include <math.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -34,7 +38,9 @@ static void show(struct case_result *result, const char *text) {
 static struct phrase lost_words(const struct scenario *design, const struct scenario_case *which) {
     const enum loss_unit unit = design->expectations[which->requirement].unit;
     if (unit == LOSS_OF_NODE) {
-        return phrase_of("%s", which->name + strlen(CASE_LOSS_PREFIX));
+        char name[CASE_NAME_BYTES];
+        loss_case_name_node(design, design->servers[which->lost].nodes[0], name);
+        return phrase_of("%s", name);
     }
     const char *place = region_place(&design->network, which->lost);
     const bool lacks_zone = unit == LOSS_OF_ZONE && network_region_of(&design->network, which->lost) == which->lost;
@@ -73,18 +79,20 @@ static double strain_of(const struct expectation *goal, double value) {
     return fmax(above, value > 0 ? goal->low / value : BEYOND_ALL);
 }
 
-static struct phrase cost_words(const struct run *run, double cost) {
-    const double hours = 730;
-    const struct scenario *scenario = run->scenario;
-    for (const struct price *it = scenario->prices; it < scenario->prices + scenario->price_count; it++) {
-        if (text_is_same(it->name, "node_hour") && it->amount > 0) {
-            const double of_nodes = measures_money(run->cluster, it, 1, hours);
-            const struct phrase rest = phrase_of(", and traffic %s", phrase_count(round(cost - of_nodes)).text);
-            return phrase_of("%s nodes cost %s%s", phrase_count(round(of_nodes / it->amount / hours)).text,
-                             phrase_count(round(of_nodes)).text, cost - of_nodes >= 1 ? rest.text : "");
+static struct phrase cost_words(const struct run *run) {
+    const double hours = (double)(run->ended - run->scenario->warmup) / 3.6e12;
+    const struct bill bill = measures_bill(run->cluster, run->scenario->tariffs, hours);
+    const double amounts[] = {bill.servers, bill.traffic, bill.storage, bill.requests};
+    static const char *const names[] = {"servers", "traffic", "storage", "requests"};
+    struct phrase list = {""};
+    for (size_t i = 0; i < countof(amounts); i++) {
+        const double monthly = round(amounts[i] / hours * HOURS_OF_MONTH);
+        if (monthly > 0) {
+            list = phrase_of("%s%s%s %s", list.text, list.text[0] != '\0' ? ", " : "", names[i],
+                             phrase_count(monthly).text);
         }
     }
-    return phrase_of("traffic costs %s", phrase_count(round(cost)).text);
+    return list;
 }
 
 /* Two digits suffice for a time, unless they would hide on which side of its limit it is. */
@@ -118,13 +126,6 @@ static struct phrase read_loss_limit(const struct run_expectation *judged, struc
     return reason_words(&judged->reason);
 }
 
-static double failed_share_of(const struct run *run, const struct expectation *goal) {
-    struct window own;
-    struct interval interval;
-    const struct window *window = run_expectation_window(run, goal, &own, &interval);
-    return window != NULL ? measures_cut_off_for(run->measures, &goal->scope, goal->subject, window).failed_share : 0;
-}
-
 static struct phrase scope_words(const struct scenario *scenario, const struct expectation *goal) {
     return phrase_of("%s%s", goal_scope_words(scenario, goal).text, goal_window_words(scenario, goal).text);
 }
@@ -132,13 +133,14 @@ static struct phrase scope_words(const struct scenario *scenario, const struct e
 /* Returns why it does not hold. */
 static struct phrase read_metric(const struct run *run, const struct run_expectation *judged,
                                  struct case_result *result) {
-    const struct expectation *goal = judged->expectation;
+    const struct expectation narrow = limit_for_clients(run, judged->expectation, judged->clients), *goal = &narrow;
     const struct phrase wanted = goal_words(run->scenario, goal);
     if (expectation_is_rto(goal) || expectation_is_rpo(goal)) {
         return read_loss_limit(judged, result);
     }
     const struct phrase scope = scope_words(run->scenario, goal);
-    const double failed = judged->has_value ? 0 : failed_share_of(run, goal);
+    const struct reason *low = &judged->bounds.low.reason;
+    const double failed = !judged->has_value && low->code == REASON_FAILURES_ARE_SLOWER ? low->figures[0] : 0;
     if (failed > 0) {
         show(result, phrase_of("%s fail", phrase_share(failed).text).text);
         result->strain = BEYOND_ALL * (1 + failed);
@@ -151,7 +153,8 @@ static struct phrase read_metric(const struct run *run, const struct run_expecta
         return phrase_of("the run cannot tell whether %s: %s", wanted.text, reason_words(&judged->reason).text);
     }
     if (text_is_same(goal->subject, METRIC_MONTHLY_COST)) {
-        return cost_words(run, judged->value);
+        result->bill = cost_words(run);
+        return phrase_of("the monthly bill has %s", result->bill.text);
     }
     result->is_latency = goal_limits_latency(goal);
     result->is_near = judged->verdict == VERDICT_VIOLATED && goal_limits_latency(goal) &&
@@ -244,6 +247,25 @@ static struct phrase read_rest(const struct run *run, const struct run_report *r
     return doubt != NULL ? finding_words(doubt) : phrase_of("the run is %s", verdict_name(result_verdict(run->result)));
 }
 
+static bool falls_behind(const struct run *run, const struct run_report *report) {
+    return run->scenario->fault_count == 0 && (findings_find(&report->findings, FINDING_BACKLOG_GROWS) != NULL ||
+                                               findings_find(&report->findings, FINDING_REPLICA_LAGS) != NULL);
+}
+
+static void describe_run(const struct run *run, const struct run_report *report, struct case_result *result) {
+    const struct scenario *scenario = run->scenario;
+    for (uint32_t i = 0; i < scenario->system_count && scenario->fault_count > 0; i++) {
+        const struct system_config *system = &scenario->systems[i];
+        const bool has_election = system_is_led(system) && run_leader_changes(run, i) > 0;
+        result->has_election |= has_election;
+        result->has_lucky_leader |= has_election && placed_leader(system) == UINT32_MAX &&
+                                    workloads_call(scenario->workloads, scenario->workload_count, i);
+    }
+    result->is_repeated = run->result->aftermath != NULL && run->result->aftermath->is_repeated;
+    result->falls_behind = falls_behind(run, report);
+    result->events = run->events + run->result->further_events;
+}
+
 void case_results_take(const struct scenario *design, const struct scenario_case *which, const struct run *run,
                        const struct run_report *report, struct text *out) {
     for (uint32_t i = 0; i <= run->result->expectation_count; i++) {
@@ -266,6 +288,7 @@ void case_results_take(const struct scenario *design, const struct scenario_case
             }
         } else {
             why = read_rest(run, report, &result);
+            describe_run(run, report, &result);
             for (uint32_t system = 0; system < run->scenario->system_count && result.gap.text[0] == '\0'; system++) {
                 result.gap = product_gaps_words(run, system, 0);
             }
@@ -294,7 +317,7 @@ uint64_t case_results_run(const struct scenario *design, const struct scenario_c
     const struct evaluation_plan plan = {.control = which->kind == CASE_LOSS ? CONTROL_NEVER : CONTROL_IF_AFFORDABLE};
     struct run *run = evaluate(scenario, &options, &plan);
     run_report_take(run, NULL, report);
-    const uint64_t events = run->events;
+    const uint64_t events = run->events + run->result->further_events;
     case_results_take(design, which, run, report, out);
     run_free(run);
     free(report);
@@ -334,15 +357,18 @@ void case_results_explain(const struct scenario *design, struct case_result *res
     if (result->verdict != VERDICT_VIOLATED || !result->is_latency || scenario_has_programs(design)) {
         return;
     }
-    uint32_t count, index = 0;
-    struct scenario_case *cases = cases_list(design, &count);
-    while (!text_is_same(cases[index].name, result->case_name)) {
-        index++;
-        assert(index < count);
+    struct scenario_case which;
+    if (!cases_find(design, result->case_name, &which)) {
+        return;
     }
-    struct scenario *scenario = cases_derive(design, &cases[index], result->seed, NULL);
+    struct scenario *scenario = cases_derive(design, &which, result->seed, NULL);
     struct run *run = evaluate(scenario, &(struct run_options){.checks = CHECKS_NO_CLAIMS}, &evaluation_of_rows);
-    const struct expectation *goal = &scenario->expectations[result->own_expectation];
+    const struct run_expectation *judged = run->result->expectations;
+    while (judged->expectation != &scenario->expectations[result->own_expectation]) {
+        judged++;
+    }
+    const struct expectation narrow = limit_for_clients(run, judged->expectation, judged->clients), *goal = &narrow;
+    result->events = 2 * run->events + run->result->further_events; /* the explanation repeats it */
     const uint32_t request = find_request(run, goal, result->value);
     struct text sum = {0};
     if (request != UINT32_MAX && !run->was_stopped) {
@@ -350,16 +376,26 @@ void case_results_explain(const struct scenario *design, struct case_result *res
         const struct phrase clause =
             phrase_of("%sthe %s%s is %s", leader_words(run).text, metric_label_words(goal->subject).text,
                       scope_words(scenario, goal).text, sum.bytes);
-        result->reason = in_case(design, &cases[index], run, clause.text);
+        result->reason = in_case(design, &which, run, clause.text);
     }
     text_free(&sum);
     run_free(run);
     scenario_free(scenario);
-    free(cases);
 }
 
 struct case_result case_results_at(const char *bytes, size_t index) {
     struct case_result result;
     memcpy(&result, bytes + index * sizeof result, sizeof result);
     return result;
+}
+
+bool case_result_is_worse(const struct case_result *one, const struct case_result *other) {
+    if (one->verdict != other->verdict) {
+        return one->verdict == VERDICT_VIOLATED || other->verdict == VERDICT_HOLDS;
+    }
+    if (one->strain != other->strain) {
+        return one->strain > other->strain;
+    }
+    const int by_case = strcmp(one->case_name, other->case_name); /* so the order of the results does not matter */
+    return by_case != 0 ? by_case < 0 : one->seed < other->seed;
 }

@@ -18,12 +18,18 @@ struct case_result {
     double value, limit; /* NAN: there is none */
     double strain;       /* of two results with one verdict, the one with more is worse */
     bool is_latency;
-    bool is_near;             /* a latency that fails by less than the usual error of an estimated round trip */
-    uint32_t own_expectation; /* its index in the case */
+    bool is_near; /* a latency that fails by less than the usual error of an estimated round trip */
+    /* The following are about the whole run, so only the result of the rest has them. */
+    bool has_election, has_lucky_leader; /* after a fault; the second: nothing says which region wins it */
+    bool is_repeated;                    /* at the real load throughout */
+    bool falls_behind;                   /* without a fault, a backlog grows or a replica lags */
+    uint64_t events;                     /* with those of its reruns */
+    uint32_t own_expectation;            /* its index in the case */
     uint64_t seed;
     char case_name[CASE_NAME_BYTES];
     char shown[48];       /* "37 ms", "never", "16% fail" */
     struct phrase reason; /* unless it holds: "without Virginia, 15 acknowledged writes are lost" */
+    struct phrase bill;   /* of a monthly cost: "servers 1,825, traffic 650" */
     struct phrase gap;    /* what the model of a product lacks in this run; "": nothing */
 };
 
@@ -35,9 +41,12 @@ void case_results_take(const struct scenario *design, const struct scenario_case
 uint64_t case_results_run(const struct scenario *design, const struct scenario_case *which, uint64_t seed,
                           struct text *out);
 
-/* For a latency that is too long: repeats its run, and adds to the reason what a request of that length waited for. */
+/* For a latency that is too long: repeats its run, and adds to the reason what a request of that length waited for.
+ * Its `events` become those of that. */
 void case_results_explain(const struct scenario *design, struct case_result *result);
 
 struct case_result case_results_at(const char *bytes, size_t index); /* the bytes need not be aligned */
+
+bool case_result_is_worse(const struct case_result *one, const struct case_result *other);
 
 #endif

@@ -6,6 +6,7 @@
 
 #include <assert.h>
 #include <math.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -80,10 +81,6 @@ void requirement_table_add(struct requirement_table *table, uint32_t row, const 
     }
 }
 
-static int rank_of(enum verdict verdict) {
-    return verdict == VERDICT_VIOLATED ? 2 : verdict == VERDICT_INCONCLUSIVE;
-}
-
 /* By case, then by seed. */
 static int compare_results(const void *a, const void *b) {
     const struct case_result *one = a, *other = b;
@@ -98,11 +95,6 @@ static int compare_results(const void *a, const void *b) {
     return by_reason != 0 ? by_reason : strcmp(one->shown, other->shown);
 }
 
-static bool is_worse(const struct case_result *one, const struct case_result *other) {
-    return one->verdict != other->verdict ? rank_of(one->verdict) > rank_of(other->verdict)
-                                          : one->strain > other->strain;
-}
-
 static bool is_in_column(const struct case_result *result, const struct requirement_column *column) {
     return result->expectation == column->expectation && result->part == column->part;
 }
@@ -115,7 +107,7 @@ static struct requirement_cell make_cell(const struct requirement_row *row, cons
                                               .shown = "unknown",
                                               .reason = {"no run has ended"}}};
     for (const struct case_result *it = row->results; it < end; it++) {
-        if (is_in_column(it, column) && (cell.results++ == 0 || is_worse(it, &cell.worst))) {
+        if (is_in_column(it, column) && (cell.results++ == 0 || case_result_is_worse(it, &cell.worst))) {
             cell.worst = *it;
         }
     }
@@ -134,89 +126,68 @@ static struct requirement_cell make_cell(const struct requirement_row *row, cons
     return cell;
 }
 
+/* If a design falls behind without a fault, what a loss destroys grows with the time before it. */
+static void unbound_losses(struct requirement_row *row) {
+    bool falls_behind = false;
+    for (const struct case_result *it = row->results; it < row->results + row->result_count; it++) {
+        falls_behind |= it->falls_behind && text_is_same(it->case_name, "healthy");
+    }
+    for (struct case_result *it = row->results; it < row->results + row->result_count && falls_behind; it++) {
+        if (it->part == PART_RPO && it->value > 0) {
+            it->verdict = VERDICT_VIOLATED;
+            it->value = (double)NAN;
+            snprintf(it->shown, sizeof it->shown, "unbounded");
+            it->reason = phrase_of("the design falls behind even without a fault, so ever older writes can be lost");
+        }
+    }
+}
+
+static uint64_t count_seeds(const struct requirement_row *row) {
+    uint64_t count = 0;
+    for (const struct case_result *it = row->results; it < row->results + row->result_count; it++) {
+        const struct case_result *first = row->results;
+        while (first->seed != it->seed) {
+            first++;
+        }
+        count += first == it;
+    }
+    return count;
+}
+
+static enum verdict worse(enum verdict one, enum verdict other) {
+    return one == VERDICT_VIOLATED || other == VERDICT_HOLDS ? one : other;
+}
+
+void requirement_table_judge(struct requirement_table *table) {
+    table->verdict = VERDICT_VIOLATED;
+    for (struct requirement_row *row = table->rows; row < table->rows + table->row_count; row++) {
+        row->verdict = VERDICT_HOLDS;
+        for (uint32_t i = 0; i < table->column_count; i++) {
+            row->verdict = worse(row->verdict, row->cells[i].worst.verdict);
+        }
+        table->meeting += row->verdict == VERDICT_HOLDS;
+        table->verdict = worse(table->verdict, row->verdict) == table->verdict ? row->verdict : table->verdict;
+    }
+}
+
 void requirement_table_finish(struct requirement_table *table) {
     bool needs_rest = false;
-    table->verdict = VERDICT_HOLDS;
     for (struct requirement_row *row = table->rows; row < table->rows + table->row_count; row++) {
+        unbound_losses(row);
         if (row->result_count > 0) {
             qsort(row->results, row->result_count, sizeof *row->results, compare_results);
         }
-        row->verdict = VERDICT_HOLDS;
         for (uint32_t i = 0; i < table->column_count; i++) {
             row->cells[i] = make_cell(row, &table->columns[i]);
-            table->seeds = row->cells[i].seeds > table->seeds ? row->cells[i].seeds : table->seeds;
-            const enum verdict verdict = row->cells[i].worst.verdict;
-            row->verdict = rank_of(verdict) > rank_of(row->verdict) ? verdict : row->verdict;
         }
+        for (uint32_t i = 0; i < row->result_count; i++) {
+            table->events += row->results[i].events;
+        }
+        table->seeds = count_seeds(row) > table->seeds ? count_seeds(row) : table->seeds;
         needs_rest |= row->cells[table->column_count - 1].worst.verdict != VERDICT_HOLDS;
-        table->meeting += row->verdict == VERDICT_HOLDS;
-        table->verdict = rank_of(row->verdict) > rank_of(table->verdict) ? row->verdict : table->verdict;
     }
     assert(table->columns[table->column_count - 1].expectation == RESULT_OF_REST);
     table->column_count -= !needs_rest;
+    requirement_table_judge(table);
     requirement_words_fill(table);
-}
-
-/* ---- JSON ---- */
-
-static void put_place(const struct requirement_column *column, struct json_writer *json) {
-    static const char *const parts[] = {[PART_WHOLE] = NULL, [PART_RTO] = "rto", [PART_RPO] = "rpo"};
-    if (column->expectation == RESULT_OF_REST) {
-        json_put_null(json, "expect");
-    } else {
-        json_put_count(json, "expect", column->expectation);
-    }
-    json_put_string(json, "part", parts[column->part]);
-}
-
-static void put_cell(const struct requirement_row *row, const struct requirement_column *column,
-                     const struct case_result *worst, struct json_writer *json) {
-    json_begin_object(json, NULL);
-    json_put_string(json, "design", row->name.text);
-    put_place(column, json);
-    json_put_number(json, "value", worst->value);
-    json_put_number(json, "limit", worst->limit);
-    json_put_string(json, "shown", worst->shown);
-    json_put_string(json, "verdict", verdict_name(worst->verdict));
-    json_put_string(json, "case", worst->case_name);
-    json_put_seed(json, "seed", worst->seed);
-    if (worst->verdict != VERDICT_HOLDS) {
-        json_put_string(json, "reason", worst->reason.text);
-    }
-    json_end(json);
-}
-
-void requirement_table_put(const struct requirement_table *table, struct json_writer *json) {
-    json_put_string(json, "verdict", verdict_name(table->verdict));
-    json_put_string(json, "headline", table->headline.text);
-    json_put_count(json, "seeds", table->seeds);
-    json_begin_array_lines(json, "designs");
-    for (const struct requirement_row *row = table->rows; row < table->rows + table->row_count; row++) {
-        json_begin_object(json, NULL);
-        json_put_string(json, "name", row->name.text);
-        json_put_string(json, "verdict", verdict_name(row->verdict));
-        json_end(json);
-    }
-    json_end(json);
-    json_begin_array_lines(json, "columns");
-    for (uint32_t i = 0; i < table->column_count; i++) {
-        json_begin_object(json, NULL);
-        put_place(&table->columns[i], json);
-        json_put_string(json, "name", requirement_heading(table, i).text);
-        json_put_string(json, "meaning", table->columns[i].meaning.text);
-        json_end(json);
-    }
-    json_end(json);
-    json_begin_array_lines(json, "cells");
-    for (const struct requirement_row *row = table->rows; row < table->rows + table->row_count; row++) {
-        for (uint32_t i = 0; i < table->column_count; i++) {
-            put_cell(row, &table->columns[i], &row->cells[i].worst, json);
-        }
-    }
-    json_end(json);
-    json_begin_array_lines(json, "notes");
-    for (uint32_t i = 0; i < table->note_count; i++) {
-        json_put_string(json, NULL, table->notes[i].text);
-    }
-    json_end(json);
 }

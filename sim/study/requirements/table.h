@@ -13,6 +13,7 @@ struct requirement_column {
     struct phrase name;    /* below it: "RTO" */
     struct phrase limit;   /* "≤ 30 s"; may be "" */
     struct phrase meaning; /* a clause */
+    bool is_load;          /* its limit is no figure */
 };
 
 struct requirement_cell {
@@ -23,8 +24,9 @@ struct requirement_cell {
 };
 
 struct requirement_row {
-    const struct scenario *design;
+    const struct scenario *design; /* NULL: the table was read from JSON */
     struct phrase name;
+    struct phrase deployment;       /* "15 servers: 3 in each of Frankfurt and Virginia; 5 copies" */
     struct requirement_cell *cells; /* by column */
     struct case_result *results;
     uint32_t result_count, result_capacity;
@@ -38,9 +40,10 @@ struct requirement_table {
     struct requirement_row *rows;
     uint32_t column_count, row_count;
     /* The rest is set by requirement_table_finish. */
-    enum verdict verdict; /* the worst of the rows */
+    enum verdict verdict; /* the best of the rows: a choice that has a winner has succeeded */
     uint32_t meeting;     /* rows that hold */
-    uint64_t seeds;       /* of the case with the most */
+    uint64_t seeds;       /* of the design with the most */
+    uint64_t events;      /* of all runs */
     struct phrase headline, conditions;
     struct phrase near_note;               /* explains "≈"; "": no cell has it */
     struct phrase notes[TABLE_MOST_NOTES]; /* sentences about what was assumed, or is not modelled */
@@ -56,6 +59,7 @@ void requirement_table_free(struct requirement_table *table);
 /* Takes what case_results_take wrote. The result does not depend on the order of these calls. */
 void requirement_table_add(struct requirement_table *table, uint32_t row, const char *bytes, size_t length);
 void requirement_table_finish(struct requirement_table *table);
+void requirement_table_judge(struct requirement_table *table); /* the part of that which gives the verdicts */
 
 /* ---- table_words.c ---- */
 
@@ -73,6 +77,10 @@ bool requirement_continues_group(const struct requirement_table *table, uint32_t
 /* The two lines above a column's limit: its group and its name, or the halves of a long name. */
 void requirement_split_name(const struct requirement_column *column, struct phrase *top, struct phrase *middle);
 
+/* ---- table_json.c ---- */
+
 void requirement_table_put(const struct requirement_table *table, struct json_writer *json); /* members of an object */
+/* What that has written, for showing it again. NULL: it is something else. */
+struct requirement_table *requirement_table_of_json(const struct cJSON *json);
 
 #endif

@@ -2,7 +2,7 @@
 #include "sim/study/requirements/table.h"
 
 #include "sim/base/memory.h"
-#include "sim/report/design/simulated.h"
+#include "sim/report/design/deployment.h"
 #include "sim/report/goals.h"
 #include "sim/report/metric_words.h"
 #include "sim/scenario/places/cables.h"
@@ -66,12 +66,16 @@ static void name_metric(const struct scenario *scenario, const struct expectatio
     const struct network_config *network = &scenario->network;
     struct expectation anywhere = *goal;
     anywhere.clients = NULL;
+    anywhere.is_for_each = false;
     const struct phrase label =
         phrase_of("%s%s%s", metric_label_words(goal->subject).text, goal_scope_words(scenario, &anywhere).text,
                   goal_window_words(scenario, goal).text);
     column->limit = limit_words(goal);
     column->name = label;
-    if (goal->clients != NULL) {
+    if (goal->is_for_each) {
+        column->group = label;
+        column->name = phrase_of("worst region");
+    } else if (goal->clients != NULL) {
         column->group = label;
         column->name = phrase_of("%s", region_place(network, region_index(network, goal->clients)));
     }
@@ -96,9 +100,11 @@ void requirement_columns_fill(struct requirement_table *table) {
         } else if (goal.kind == EXPECT_LOAD) {
             column->name = phrase_of(!goal.is_rate ? "%s the load" : "a load of %s", goal.subject);
             column->limit = phrase_of("same limits");
-            column->meaning = phrase_of("the bounds on latency and availability also hold at a load of %s, and no "
-                                        "backlog grows; the cell shows the figure that is closest to its limit",
-                                        goal.subject);
+            column->is_load = true;
+            column->meaning = phrase_of(
+                "the limits on metrics, except on the cost and after a loss, also hold at a load of %s, and no "
+                "backlog grows; the cell shows the figure that is closest to its limit",
+                goal.subject);
         } else if (goal.kind == EXPECT_STAY) {
             column->name = goal.keys != NULL ? phrase_of("keys of %s stay", goal.keys) : phrase_of("the keys stay");
         }
@@ -114,9 +120,7 @@ void requirement_columns_fill(struct requirement_table *table) {
 
 struct phrase requirement_heading(const struct requirement_table *table, uint32_t column) {
     const struct requirement_column *it = &table->columns[column];
-    const bool is_load =
-        it->expectation != RESULT_OF_REST && table->rows[0].design->expectations[it->expectation].kind == EXPECT_LOAD;
-    const bool has_limit = it->limit.text[0] != '\0' && !is_load;
+    const bool has_limit = it->limit.text[0] != '\0' && !it->is_load;
     return phrase_of("%s%s%s%s%s", it->group.text, it->group.text[0] != '\0' ? ": " : "", it->name.text,
                      has_limit ? " " : "", has_limit ? it->limit.text : "");
 }
@@ -252,6 +256,23 @@ static struct phrase machine_words(const struct scenario *design) {
                                     : phrase_fill("{} {core|cores} a node", phrase_count(cores).text, cores == 1, "");
 }
 
+static struct phrase loss_words(const struct scenario *design) {
+    struct phrase words = {""};
+    for (const struct expectation *it = design->expectations; it < design->expectations + design->expectation_count;
+         it++) {
+        if (it->kind == EXPECT_SURVIVE && it->unit == LOSS_OF_REGION) {
+            return it->reconnect.moves
+                       ? phrase_of(". After a loss, no operator helps, and a region's users reconnect to the nearest "
+                                   "other one after %s%s",
+                                   it->reconnect.after > 0 ? phrase_time(it->reconnect.after).text : "0 s",
+                                   it->reconnect.is_assumed ? ", at best" : "")
+                       : phrase_of(". After a loss, no operator helps, and a region's users are gone");
+        }
+        words = it->kind == EXPECT_SURVIVE ? phrase_of(". After a loss, no operator helps") : words;
+    }
+    return words;
+}
+
 static void add_assumptions(struct requirement_table *table) {
     const struct scenario *first = table->rows[0].design;
     struct phrase machine = machine_words(first);
@@ -269,45 +290,22 @@ static void add_assumptions(struct requirement_table *table) {
         table,
         phrase_of("Assumed: %s%s%s%s%s.", is_estimated ? "estimated round trips; " : "", machine.text,
                   has_load && cases_replace_machine(first) ? ", but the runs with more load use a typical machine" : "",
-                  has_kind(first, EXPECT_METRIC, METRIC_MONTHLY_COST)
-                      ? ". A month has 730 hours at today's load, and storing data is free"
-                      : "",
-                  has_kind(first, EXPECT_SURVIVE, NULL)
-                      ? ". After a loss, no operator helps, the lost place's users are gone, and the goals for "
-                        "latency and load do not apply"
-                      : ""));
-}
-
-/* The places decide most cells, so the table names those that the file does not. */
-static void add_open_places(struct requirement_table *table) {
-    struct phrase *where = memory_new(table->row_count, sizeof *where);
-    for (uint32_t row = 0; row < table->row_count; row++) {
-        where[row] = simulated_open_places(table->rows[row].design);
-    }
-    for (uint32_t row = 0; row < table->row_count; row++) {
-        struct phrase names = {""};
-        for (uint32_t i = 0; i < table->row_count; i++) {
-            if (text_is_same(where[i].text, where[row].text)) {
-                names = phrase_of("%s%s%s", names.text, names.text[0] != '\0' ? ", " : "", table->rows[i].name.text);
-            }
-        }
-        if (where[row].text[0] != '\0') {
-            add_note(table, phrase_of("Nodes without a \"placement\" (%s): %s.", names.text, where[row].text));
-        }
-    }
-    free(where);
+                  has_kind(first, EXPECT_METRIC, METRIC_MONTHLY_COST) ? ". A month has 730 hours at today's load" : "",
+                  loss_words(first).text));
 }
 
 void requirement_words_fill(struct requirement_table *table) {
     table->headline = headline_of(table);
     table->conditions = conditions_of(table);
     add_assumptions(table);
-    add_open_places(table);
-    for (const struct requirement_row *row = table->rows; row < table->rows + table->row_count; row++) {
-        struct phrase gap = {""}; /* the longest says most */
+    for (struct requirement_row *row = table->rows; row < table->rows + table->row_count; row++) {
+        struct phrase gap = {""}, bill = {""}; /* the longest gap says most */
         for (const struct case_result *it = row->results; it < row->results + row->result_count; it++) {
+            bill = bill.text[0] == '\0' ? it->bill : bill;
             gap = strlen(it->gap.text) > strlen(gap.text) ? it->gap : gap;
         }
+        row->deployment = phrase_of("%s%s%s", deployment_words(row->design).text,
+                                    bill.text[0] != '\0' ? ". A month: " : "", bill.text);
         const size_t product = strcspn(gap.text, ":");
         bool is_told = gap.text[0] == '\0';
         for (uint32_t i = 0; i < table->note_count; i++) {

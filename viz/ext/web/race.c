@@ -33,7 +33,9 @@ PAGE_CALLS(race_open) const char *race_open(const char *path, char *text, char *
     if (shown.player == NULL) {
         return shown.answer.bytes;
     }
-    player_show_tab(shown.player, TAB_NODES);
+    if (shown.player->view.tab != TAB_COMPARE) { /* requirements open on their table */
+        player_show_tab(shown.player, TAB_NODES);
+    }
     return "";
 }
 

@@ -118,7 +118,7 @@ static double seconds_for_a_tenth(const struct study *study) {
 
 /* NAN if the scenario has no prices. */
 static double cost_per_hour(const struct study *study) {
-    double sum = study->scenario->price_count > 0 ? 0 : (double)NAN;
+    double sum = study->scenario->tariffs != NULL ? 0 : (double)NAN;
     for (uint64_t i = 0; i < study->count; i++) {
         sum += study->results[i].cost_per_hour;
     }
@@ -147,7 +147,7 @@ static void print(const struct study *study) {
     } else {
         printf("  no operation failed; try longer runs, more seeds or fewer nodes\n");
     }
-    if (study->scenario->price_count > 0) {
+    if (study->scenario->tariffs != NULL) {
         printf("  cost per hour          %.3g\n", cost_per_hour(study));
     }
     print_levels(study);
@@ -200,7 +200,7 @@ static void print_table(const struct study *studies, uint32_t count) {
         table_cell(&table, "%.3g", minutes_a_year(share->value));
         table_cell(&table, "%.3g to %.3g", minutes_a_year(share->low), minutes_a_year(share->high));
         table_cell(&table, share->value > 0 ? "%.2f" : "-", measures_nines(share->value));
-        table_cell(&table, study->scenario->price_count > 0 ? "%.3g" : "-", cost_per_hour(study));
+        table_cell(&table, study->scenario->tariffs != NULL ? "%.3g" : "-", cost_per_hour(study));
         table_cell(&table, "%.3g s", study->seconds);
         table_cell(&table, share->value > 0 ? "%.3g s" : "-", seconds_for_a_tenth(study));
         table_end_row(&table);
@@ -212,7 +212,7 @@ static void print_table(const struct study *studies, uint32_t count) {
 static uint32_t count_priced(const struct study *studies, uint32_t count) {
     uint32_t priced = 0;
     for (uint32_t i = 0; i < count; i++) {
-        priced += studies[i].scenario->price_count > 0;
+        priced += studies[i].scenario->tariffs != NULL;
     }
     return priced;
 }

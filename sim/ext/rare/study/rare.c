@@ -106,7 +106,7 @@ struct rare_result rare_run(const struct scenario *scenario, const struct rare_p
     explore(&splitting, 0, 0);
     double hours = (double)scenario->duration / 3.6e12;
     splitting.result.cost_per_hour =
-        measures_money(run->cluster, scenario->prices, scenario->price_count, hours) / hours;
+        scenario->tariffs != NULL ? measures_bill(run->cluster, scenario->tariffs, hours).total / hours : 0;
     run_free(run);
     return splitting.result;
 }

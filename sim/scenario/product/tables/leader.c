@@ -243,15 +243,11 @@ static const struct product_gap dynamodb_gaps[] = {
      "yourself"},
     {GAP_REGIONS, NULL,
      "global tables with strong consistency, which have no leading region; for the default ones, add \"model\": "
-     "\"multileader\""},
+     "\"quorum\""},
     NO_MORE_GAPS,
 };
 
-static const struct product_harm dynamodb_harms[] = {
-    {.gap = {GAP_DOWN | GAP_CUT, NULL, "the seconds for which a new leader of DynamoDB waits for the old one's lease"},
-     .longer = 2 * SECONDS},
-    NO_MORE_HARMS,
-};
+static const struct product_harm dynamodb_harms[] = {DYNAMODB_WAITS_FOR_LEASE, NO_MORE_HARMS};
 
 static const struct product_gap mongodb_gaps[] = {
     READS_FROM_DISK,
@@ -378,6 +374,7 @@ const struct product product_dynamodb = {
              [PRODUCT_UNKNOWN] = "failover_timeout heartbeat planned_switch replay shutdown_timeout"},
     .source = "M. Elhemali and others, Amazon DynamoDB, USENIX ATC 2022, "
               "https://www.usenix.org/conference/atc22/presentation/vig; API Reference, BatchWriteItem",
+    .is_serverless = true,
     .harms = dynamodb_harms,
     .not_modelled = dynamodb_gaps};
 

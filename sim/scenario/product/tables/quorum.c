@@ -208,7 +208,7 @@ static const struct product_driver cassandra_driver = {
     .words = "clients stay in their region, and avoid a node after 35 s of silence or a refused connection"};
 
 #define CASSANDRA_DEFAULTS                                                                                             \
-    .nodes = 3, .most_data_bytes = USUAL_MEMORY, .driver = &cassandra_driver,                                          \
+    .nodes = 3, .region_replicas = 3, .most_data_bytes = USUAL_MEMORY, .driver = &cassandra_driver,                    \
     .keys = "\"disk\": {\"when\": {\"every\": \"10s\"}, \"checkpoint_size\": \"8GiB\"}",                               \
     .left = {[PRODUCT_OFF] = "least_w",                                                                                \
              [PRODUCT_IDLE] = "handoff_after write_reads",                                                             \
@@ -257,6 +257,55 @@ const struct product product_scylladb = {
     .options = scylladb_options,
     .not_modelled = scylladb_gaps,
     .source = "ScyllaDB, db/config.cc and conf/scylla.yaml, https://github.com/scylladb/scylladb"};
+
+static const struct product_setting global_table[] = {
+    {"MultiRegionConsistency", "EVENTUAL", "\"placement\": \"regions\", \"scope\": \"local\"", NULL, NULL},
+    {"replicas with a write", "2 of 3", "\"write_level\": \"local_quorum\"", "(in the writer's region)", NULL},
+    {"ConsistentRead", "false", "\"r\": 1, \"contact\": \"needed\", \"read_repair\": \"blocking\"", NULL, NULL},
+    {"conflicts", "last writer wins", "\"versions\": \"last_write\"", NULL, NULL},
+    {"writes that a region has missed", "are sent later", "\"handoff\": \"hints\", \"hint_limit\": 1000000000", NULL,
+     NULL},
+    END,
+};
+
+static const struct product_setting global_table_options[] = {
+    {"ConsistentRead", "true", "\"read_level\": \"local_quorum\"", NULL, NULL},
+    END,
+};
+
+static const struct product_gap global_table_gaps[] = {
+    {GAP_ALWAYS, NULL, "the time until a write is sent to other regions, so real reads are stale more often"},
+    {GAP_DOWN | GAP_CUT, NULL, "the leader that each partition has within a region"},
+    NO_MORE_GAPS,
+};
+
+static const struct product_harm global_table_harms[] = {DYNAMODB_SENDS_LATE, DYNAMODB_WAITS_FOR_LEASE, NO_MORE_HARMS};
+
+static const struct product_driver dynamodb_driver = {.local_only = true, .words = "clients stay in their region"};
+
+const struct product product_dynamodb_as_quorum = {
+    .names = "dynamodb",
+    .model = "quorum",
+    .how = "for a global table with three replicas in each region, which a design over several regions gets",
+    .scenario = "pacelc/cassandra.json",
+    .nodes = 3,
+    .region_replicas = 3,
+    .settings = global_table,
+    .options = global_table_options,
+    .keys = LIMITS_VALUES("400KiB"),
+    .driver = &dynamodb_driver,
+    .left = {[PRODUCT_OFF] = "least_w down_after hint_window digests hint_throttle stream_throttle",
+             [PRODUCT_IDLE] = "w handoff_after write_reads",
+             [PRODUCT_YOURS] = "n read_level members",
+             [PRODUCT_INNER] = "coordinator forwarding ring vnodes speculate_after",
+             [PRODUCT_UNKNOWN] = "timestamps hint_interval anti_entropy tombstone_grace timeout"},
+    .source =
+        "Amazon DynamoDB Developer Guide, How global tables work; M. Elhemali and others, Amazon DynamoDB, USENIX "
+        "ATC 2022, https://www.usenix.org/conference/atc22/presentation/vig",
+    .not_modelled = global_table_gaps,
+    .harms = global_table_harms,
+    .is_serverless = true,
+    .is_for_regions = true};
 
 const struct product product_riak = {
     .names = "riak",

@@ -3,6 +3,7 @@
 #ifndef SIM_SCENARIO_PRODUCT_TABLES_TABLES_H
 #define SIM_SCENARIO_PRODUCT_TABLES_TABLES_H
 
+#include "sim/measure/metric_name.h"
 #include "sim/scenario/product/product.h"
 
 #include <stddef.h>
@@ -78,7 +79,20 @@ extern const struct product product_chubby, product_spanner, product_galera;
 /* quorum.c */
 extern const struct product product_dynamo, product_cassandra, product_scylladb, product_riak;
 /* multileader.c */
-extern const struct product product_dynamodb_as_multileader, product_couchdb;
+/* Amazon promises no bound on that time. The 3 s are our own allowance. */
+#define DYNAMODB_SENDS_LATE                                                                                            \
+    {                                                                                                                  \
+        .gap = {GAP_ALWAYS, NULL, "the seconds that DynamoDB may take to send a write to other regions"}, .turns = "", \
+        .turns_metrics = METRIC_RECOVERY_POINT | METRIC_STALE | METRIC_STALENESS, .longer = 3 * SECONDS                \
+    }
+#define DYNAMODB_WAITS_FOR_LEASE                                                                                       \
+    {                                                                                                                  \
+        .gap = {GAP_DOWN | GAP_CUT, NULL,                                                                              \
+                "the seconds for which a new leader of DynamoDB waits for the old one's lease"},                       \
+        .longer = 2 * SECONDS                                                                                          \
+    }
+
+extern const struct product product_dynamodb_as_quorum, product_dynamodb_as_multileader, product_couchdb;
 /* transactions.c */
 extern const struct product product_postgresql_as_transactions, product_mysql_as_transactions;
 /* storage.c */

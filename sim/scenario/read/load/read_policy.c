@@ -6,8 +6,10 @@
 
 #include <string.h>
 
-static const char *const route_names[] = {"leader",      "nearest", "random", "sticky",
-                                          "round-robin", "key",     NULL}; /* enum route_kind */
+/* As in enum route_kind, but for the last one. */
+static const char *const route_names[] = {"leader",      "nearest", "random",        "sticky",
+                                          "round-robin", "key",     "nearest-reads", NULL};
+enum { CHOICE_NEAREST_READS = ROUTE_KEY + 1 };
 static const char *const jitter_names[] = {"none", "full", NULL};
 static const char *const late_reply_names[] = {"accept", "ignore", NULL};
 
@@ -111,11 +113,13 @@ static const struct field policy_fields[] = {
                 "waiting even if the client has already retried"},
     {.name = "route",
      .type = FIELD_CUSTOM,
-     .schema = "{\"enum\": [\"leader\", \"nearest\", \"random\", \"sticky\", \"round-robin\", \"key\"]}",
+     .schema =
+         "{\"enum\": [\"leader\", \"nearest\", \"random\", \"sticky\", \"round-robin\", \"key\", \"nearest-reads\"]}",
      .choices = route_names,
-     .expected = "one of \"leader\", \"nearest\", \"random\", \"sticky\", \"round-robin\", \"key\"",
+     .expected = "one of \"leader\", \"nearest\", \"random\", \"sticky\", \"round-robin\", \"key\", \"nearest-reads\"",
      .meaning = "Which node gets a request; key: the node that serves the operation's key, as far as the client knows. "
                 "With quorum, it is a random replica of the key, in the caller's region if possible. "
+                "nearest-reads: reads go to the nearest node, and writes to the leader. "
                 "If the nodes share no data, as stations do not, a key stays at its node even if that fails. "
                 "Default: key if the model spreads keys over its nodes, otherwise leader if it has one, otherwise "
                 "nearest if both sides are in regions, otherwise random"},
@@ -241,11 +245,12 @@ void read_route(struct reader *reader, const cJSON *item, uint32_t target, bool 
                         : is_near                            ? ROUTE_NEAREST
                                                              : ROUTE_RANDOM;
     } else if (reader_choice(reader, item, "route", route_names, &which)) {
-        policy->route = (enum route_kind)which;
+        policy->writes_to_leader = which == CHOICE_NEAREST_READS;
+        policy->route = policy->writes_to_leader ? ROUTE_NEAREST : (enum route_kind)which;
         if (policy->route == ROUTE_KEY && model != NULL && model->replicas != NULL) {
             route_to_replicas(item, policy);
         }
-        if (policy->route == ROUTE_LEADER && model != NULL && !model->has_leader) {
+        if ((policy->route == ROUTE_LEADER || policy->writes_to_leader) && model != NULL && !model->has_leader) {
             size_t mark = reader_enter(reader, "route");
             reader_fail(
                 reader, route,

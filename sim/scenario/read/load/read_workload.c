@@ -4,6 +4,7 @@
 #include "sim/scenario/defaults/fair_defaults.h"
 #include "sim/scenario/model_traits.h"
 #include "sim/scenario/places/region_names.h"
+#include "sim/scenario/read/load/read_probes.h"
 #include "sim/scenario/read/load/usual_feed.h"
 #include "sim/scenario/read/network/homes.h"
 #include "sim/scenario/read/reader.h"
@@ -192,6 +193,22 @@ static const struct field workload_fields[] = {
          "Times of additional operations, in ascending order. An entry may spell one out: {\"at\": \"12.5s\", "
          "\"operation\": \"write\", \"key\": 7, \"through\": \"store/2\"}. With \"from\": REGION, a client there "
          "sends it by its usual route. The key after the workload's last one is free for such entries"},
+    {.name = "probes",
+     .role = KEY_LOAD_CHANGE,
+     .type = FIELD_OBJECT,
+     .offset = offsetof(struct workload_config, probes),
+     .object = &probes_type,
+     .meaning = "Evenly spaced requests of each kind, from each region and for each home, which measure how long the "
+                "first fault stops the service. The cases of \"survive\" have them"},
+    {.name = "reconnect",
+     .role = KEY_LOAD_CHANGE,
+     .type = FIELD_CUSTOM,
+     .offset = offsetof(struct workload_config, reconnect),
+     .read = read_reconnect,
+     .schema = RECONNECT_SCHEMA,
+     .expected = RECONNECT_EXPECTED,
+     .meaning = "Time after which clients whose region is isolated for good go on in the nearest other region with "
+                "clients. \"usual\" assumes 10s. Default: \"never\""},
     {.name = "after",
      .type = FIELD_CUSTOM,
      .schema = "{\"type\": \"array\", \"minItems\": 1, \"items\": {\"$ref\": \"#/$defs/duration\"}}",

@@ -294,14 +294,27 @@ static cJSON *make_use(const struct expansion *it, uint32_t index, const char *g
     return use;
 }
 
-/* To survive a zone, each zone of a home has a gateway. To survive a region, a home has only one, so that a client's
- * next attempt goes to another region. */
+/* A home has a server in each of three zones, or as many as its own placement has voters there. Each has a gateway. */
+static uint32_t count_servers(const struct expansion *it, uint32_t index) {
+    const uint32_t home = it->homes.regions[index];
+    uint32_t count = 0;
+    if (it->placed[index] == NULL) {
+        return ZONE_VOTERS;
+    }
+    for (const cJSON *place = it->placed[index]->child; place != NULL; place = place->next) {
+        count += network_is_within(it->network, region_index(it->network, place->valuestring), home);
+    }
+    return count > 0 ? count : 1;
+}
+
 static cJSON *make_gateways(const struct expansion *it) {
     const double keys = keys_a_home(first_with_homes(it->root));
     cJSON *gateways = cJSON_CreateObject(), *placement = cJSON_CreateArray();
     for (uint32_t i = 0; i < it->homes.count; i++) {
-        const uint32_t zones = count_zones(it->network, it->homes.regions[i]);
-        place_nodes(it->network, it->homes.regions[i], zones > 0 && !leaves_home(it, i) ? zones : 1, placement);
+        place_nodes(it->network, it->homes.regions[i], count_servers(it, i), placement);
+    }
+    if (json_get(it->system, "prices") != NULL) {
+        cJSON_AddItemToObject(gateways, "prices", cJSON_Duplicate(json_get(it->system, "prices"), true));
     }
     cJSON_AddStringToObject(gateways, "model", "shards");
     cJSON_AddNumberToObject(gateways, "nodes", cJSON_GetArraySize(placement));
@@ -322,9 +335,9 @@ static const struct model *find_model(const struct reader *reader, const cJSON *
 
 /* The first key of the system that would say where its nodes are, or what they do; NULL: there is none. */
 static const cJSON *find_own_placing(const cJSON *system) {
-    static const char *const of_system[] = {"nodes", "placement"}, *const of_params[] = {"leaders", "first_leader",
-                                                                                         "voters", "learners",
-                                                                                         "witnesses"};
+    static const char *const of_system[] = {"nodes", "placement", "servers"}, *const of_params[] = {
+                                                                                  "leaders", "first_leader", "voters",
+                                                                                  "learners", "witnesses"};
     const cJSON *found = NULL;
     for (size_t i = 0; i < sizeof of_system / sizeof of_system[0] && found == NULL; i++) {
         found = json_get(system, of_system[i]);
@@ -381,9 +394,10 @@ static void expand(struct reader *reader, cJSON *systems, const struct expansion
             reader_fail(reader, json_get(systems, group), "\"%s\" is the name of a home's group; expected another one",
                         group);
         }
-        cJSON_AddItemToObject(systems, group,
-                              it->placed[i] != NULL ? make_placed_group(it, it->placed[i])
-                                                    : make_group(it, it->homes.regions[i]));
+        cJSON *added =
+            it->placed[i] != NULL ? make_placed_group(it, it->placed[i]) : make_group(it, it->homes.regions[i]);
+        designs_add(added, "servers", cJSON_CreateString(name));
+        cJSON_AddItemToObject(systems, group, added);
         cJSON_AddItemToObject(cJSON_GetObjectItemCaseSensitive(gateways, "uses"), group, make_use(it, i, group));
     }
     designs_place(gateways, it->system->valueint);
