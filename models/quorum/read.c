@@ -39,8 +39,9 @@ static bool ask_next(struct node *node, struct quorum *quorum, struct quorum_ope
     uint32_t best = operation->home_count;
     uint64_t best_rank = UINT64_MAX;
     for (uint32_t i = 0; i < operation->home_count; i++) {
-        uint64_t rank = rank_of(node, quorum, operation, i);
-        if ((operation->read_homes & ~operation->asked & 1u << i) != 0 && rank < best_rank) {
+        const bool may_ask = (operation->read_homes & ~operation->asked & 1u << i) != 0;
+        const uint64_t rank = may_ask ? rank_of(node, quorum, operation, i) : UINT64_MAX;
+        if (rank < best_rank) {
             best = i;
             best_rank = rank;
         }

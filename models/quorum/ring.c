@@ -127,28 +127,32 @@ static bool has_room(const struct quorum_ring *ring, struct crowding most, uint3
     return most.zone == UINT32_MAX || count_beside(ring->zones, node, nodes, count) <= most.zone;
 }
 
-static bool is_among(uint32_t node, const uint16_t *nodes, uint32_t count) {
-    for (uint32_t i = 0; i < count; i++) {
-        if (nodes[i] == node) {
-            return true;
+/* The different nodes in the order in which the ring has them from some point on, as far as they have been needed. */
+struct ring_order {
+    struct node_set seen, chosen;
+    uint32_t next_point, count;
+    uint16_t *nodes;
+};
+
+static uint32_t node_at(const struct quorum_ring *ring, struct ring_order *order, uint32_t index) {
+    while (order->count <= index) {
+        const uint32_t node = ring->points[order->next_point].node;
+        order->next_point = order->next_point + 1 < ring->point_count ? order->next_point + 1 : 0;
+        if (!node_set_has(&order->seen, node)) {
+            node_set_add(&order->seen, node);
+            order->nodes[order->count++] = (uint16_t)node;
         }
     }
-    return false;
+    return order->nodes[index];
 }
 
-/* Continues along the ring, and adds each new node whose region and zone have room. */
-static uint32_t walk(const struct quorum_ring *ring, uint32_t start, struct crowding most, uint16_t *nodes,
+/* Adds each new node whose region and zone have room. */
+static uint32_t walk(const struct quorum_ring *ring, struct ring_order *order, struct crowding most, uint16_t *nodes,
                      uint32_t found, uint32_t count) {
-    struct node_set seen = {0};
-    uint32_t unseen = ring->holder_count;
-    for (uint32_t at = start; unseen > 0 && found < count; at = at + 1 < ring->point_count ? at + 1 : 0) {
-        uint32_t node = ring->points[at].node;
-        if (node_set_has(&seen, node)) {
-            continue;
-        }
-        node_set_add(&seen, node);
-        unseen--;
-        if (!is_among(node, nodes, found) && has_room(ring, most, node, nodes, found)) {
+    for (uint32_t i = 0; i < ring->holder_count && found < count; i++) {
+        const uint32_t node = node_at(ring, order, i);
+        if (!node_set_has(&order->chosen, node) && has_room(ring, most, node, nodes, found)) {
+            node_set_add(&order->chosen, node);
             nodes[found++] = (uint16_t)node;
         }
     }
@@ -163,6 +167,8 @@ uint32_t quorum_ring_walk(const struct quorum_ring *ring, enum quorum_placement 
 
 uint32_t quorum_ring_walk_from(const struct quorum_ring *ring, enum quorum_placement placement, uint32_t start,
                                uint32_t replicas, uint16_t *nodes, uint32_t count) {
+    uint16_t ordered[8 * sizeof(struct node_set)];
+    struct ring_order order = {.next_point = start, .nodes = ordered};
     uint32_t found = 0;
     count = count < ring->holder_count ? count : ring->holder_count;
     replicas = replicas < count ? replicas : count;
@@ -172,11 +178,11 @@ uint32_t quorum_ring_walk_from(const struct quorum_ring *ring, enum quorum_place
         const uint32_t full_round = found + ring->region_count; /* the rest of the ring could add nothing */
         const uint32_t wanted = full_round < replicas ? full_round : replicas;
         for (uint32_t in_zone = 0; ring->zones != NULL && in_zone < most; in_zone++) {
-            found = walk(ring, start, (struct crowding){most, in_zone}, nodes, found, wanted);
+            found = walk(ring, &order, (struct crowding){most, in_zone}, nodes, found, wanted);
         }
-        found = walk(ring, start, (struct crowding){most, UINT32_MAX}, nodes, found, wanted);
+        found = walk(ring, &order, (struct crowding){most, UINT32_MAX}, nodes, found, wanted);
     }
-    found = walk(ring, start, (struct crowding){UINT32_MAX, UINT32_MAX}, nodes, found, count);
+    found = walk(ring, &order, (struct crowding){UINT32_MAX, UINT32_MAX}, nodes, found, count);
     assert(found == count); /* Dynamo 4.3: the preference list has that many distinct nodes */
     return found;
 }

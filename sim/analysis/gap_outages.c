@@ -158,10 +158,28 @@ bool gaps_can_turn_check(const struct run *run, struct open_gap gap, const char 
     return gap.harm->turns != nullptr && text_has_word(gap.harm->turns, check) && is_at_work(run, gap);
 }
 
+static bool has_lost_region(const struct run *run, const struct system_config *system) {
+    const struct network_config *network = &run->scenario->network;
+    for (uint32_t i = 0; i < system->nodes; i++) {
+        bool is_lost = true;
+        for (uint32_t k = 0; k < system->nodes && is_lost; k++) {
+            is_lost = !cluster_is_up(run->cluster, system->first_node + k) ||
+                      network_region_of(network, system_zone_of(system, k)) !=
+                          network_region_of(network, system_zone_of(system, i));
+        }
+        if (is_lost) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* For a harm that names the metrics that it turns. */
 static double move_named(const struct run *run, struct open_gap gap, const char *metric, double value) {
     const struct product_harm *harm = gap.harm;
-    if (!metric_has_word(metric, harm->turns_metrics) || !is_at_work(run, gap)) {
+    const bool is_safe =
+        harm->is_between_regions && metric_has_word(metric, METRIC_RECOVERY_POINT) && !has_lost_region(run, gap.system);
+    if (!metric_has_word(metric, harm->turns_metrics) || !is_at_work(run, gap) || is_safe) {
         return value;
     }
     const bool lowers = metric_more_is_better(metric) != harm->is_benefit;

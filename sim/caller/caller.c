@@ -557,7 +557,10 @@ static void follow_redirect(struct calls *calls, uint32_t slot, const struct rep
     const bool is_misled = call->had_hint && call->route->circles >= MOST_CIRCLES;
     const node_id hint = is_misled && call->hops >= call->route->count ? NODE_NONE : reply->hint;
     call->had_hint = call->had_hint || (hint != NODE_NONE && call->hops < call->route->count);
-    node_id next = route_redirect(call->route, call->asked, hint, &call->tried);
+    /* Otherwise even a planned handover would cost a timeout. Only the first attempt may miss a node that is back. */
+    const bool skips_gone =
+        call->caller->policy->knows_leader && call->tries == 1 && call->caller->policy->retries.attempts > 1;
+    node_id next = route_redirect(call->route, call->asked, hint, skips_gone, &call->tried);
     if (next == NODE_NONE || ++call->hops > 2 * call->route->count) {
         call->route->circles += call->had_hint && !is_misled;
         call->reason = REASON_NO_LEADER;

@@ -29,6 +29,9 @@ uint64_t caller_digest(const struct calls *calls, const struct caller *caller) {
         const struct route *it = caller->write_route;
         hash = hash_add(hash_add(hash_add(hash_add(hash, it->preferred), it->silent), it->skipped), it->silent_nodes);
     }
+    if (caller->policy->knows_leader && caller->route.gone_nodes != 0) {
+        hash = hash_add(hash, ~caller->route.gone_nodes);
+    }
     if (caller->route.silent_nodes != 0) {
         hash = hash_add(hash, caller->route.silent_nodes);
     }

@@ -6,8 +6,13 @@ static node_id next_node(const struct route *route, node_id node) {
     return route->first + (node - route->first + 1) % route->count;
 }
 
+static uint64_t bit_in(const struct route *route, node_id node) {
+    const uint32_t index = node - route->first;
+    return index < route->count && index < BY_DISTANCE_MOST_NODES ? UINT64_C(1) << index : 0;
+}
+
 static uint64_t bit_of(const struct route *route, node_id node) {
-    return route->distances != NULL && node - route->first < route->count ? UINT64_C(1) << (node - route->first) : 0;
+    return route->distances != NULL ? bit_in(route, node) : 0;
 }
 
 static bool are_all(const struct route *route, uint64_t nodes) {
@@ -203,10 +208,14 @@ bool route_forgives_nearest(struct route *route, node_id asked) {
     return true;
 }
 
-node_id route_redirect(struct route *route, node_id asked, node_id hint, uint64_t *tried) {
+node_id route_redirect(struct route *route, node_id asked, node_id hint, bool skips_gone, uint64_t *tried) {
     *tried |= bit_of(route, asked);
     bool is_known = hint >= route->first && hint < route->first + route->count && hint != asked;
     node_id next = is_known ? hint : next_to_try(route, asked, tried);
+    for (uint32_t i = 0; i < route->count && !is_known && skips_gone && (route->gone_nodes & bit_in(route, next)) != 0;
+         i++) {
+        next = next_to_try(route, next, tried);
+    }
     if (route->kind == ROUTE_LEADER) {
         route->preferred = next;
     }
@@ -220,6 +229,7 @@ void route_served(struct route *route, struct arena *arena, uint64_t key, node_i
     route->circles = 0;
     if (route->kind == ROUTE_LEADER) {
         route->preferred = by;
+        route->gone_nodes = (route->gone_nodes | bit_in(route, route->silent)) & ~bit_in(route, by);
         route->silent_nodes = 0;
         route->silent = NODE_NONE;
     } else if (route->kind == ROUTE_KEY) {

@@ -20,6 +20,7 @@ struct route {
     node_id endpoint;  /* of the caller */
     const struct cluster *distances; /* NULL: the next node is the one with the next number */
     uint64_t silent_nodes; /* with `distances`: a bit for each presumed leader that was silent since the last success */
+    uint64_t gone_nodes; /* a bit for each of the first 64 that was silent, and has served nothing since another did */
     /* For the route "key", by node: the node believed to serve that node's keys; NULL: each node serves its own. */
     node_id *servers;
     sim_time fastest; /* shortest round trip of a successful request so far; 0: none yet */
@@ -47,7 +48,8 @@ node_id route_nearest_to(const struct route *route, const struct cluster *cluste
 /* `tried` belongs to the call, and begins as 0. With `by_distance`, these set a bit in it for each node that was asked.
  */
 node_id route_again(const struct route *route, node_id asked, uint64_t *tried); /* for a retry after `asked` */
-node_id route_redirect(struct route *route, node_id asked, node_id hint, uint64_t *tried); /* after a redirect */
+/* After a redirect. Without a hint, `skips_gone` passes over the nodes that an earlier failover has left behind. */
+node_id route_redirect(struct route *route, node_id asked, node_id hint, bool skips_gone, uint64_t *tried);
 /* After a timeout: whether `asked` is the nearest node, and has replied since it was last forgiven one. */
 bool route_forgives_nearest(struct route *route, node_id asked);
 /* `key`: the operation's key. The arena holds what a route by "key" learns. */

@@ -34,9 +34,13 @@ static bool elects_first_leader(const struct system_config *system) {
     return system_is_led(system) && first_leader_of(system) == UINT32_MAX;
 }
 
+bool seeds_place_leader_of(const struct system_config *system) {
+    return elects_first_leader(system) && has_several_places(system);
+}
+
 bool seeds_place_leader(const struct scenario *scenario) {
     for (const struct system_config *it = scenario->systems; it < scenario->systems + scenario->system_count; it++) {
-        if (elects_first_leader(it) && has_several_places(it)) {
+        if (seeds_place_leader_of(it)) {
             return true;
         }
     }
@@ -47,7 +51,7 @@ bool seeds_place_leader(const struct scenario *scenario) {
 static bool *list_open_places(const struct scenario *scenario) {
     bool *is_open = memory_new(scenario->node_count, sizeof *is_open);
     for (const struct system_config *it = scenario->systems; it < scenario->systems + scenario->system_count; it++) {
-        const size_t voters = elects_first_leader(it) && has_several_places(it) ? majority_rule(it).voters : 0;
+        const size_t voters = seeds_place_leader_of(it) ? majority_rule(it).voters : 0;
         for (size_t i = 0; i < voters; i++) {
             is_open[it->first_node + i] = true;
         }

@@ -14,6 +14,7 @@ struct seed_sensitivity {
 
 /* Whether an election chooses the first leader of some system among several places. */
 bool seeds_place_leader(const struct scenario *scenario);
+bool seeds_place_leader_of(const struct system_config *system);
 
 struct other_seeds {
     uint64_t items[MOST_OTHER_SEEDS];

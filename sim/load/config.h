@@ -97,6 +97,7 @@ enum real_load { REAL_LOAD_ALWAYS, REAL_LOAD_BRIEFLY, REAL_LOAD_NEVER };
 struct probes_config {
     bool are_sent;
     bool reads_back;   /* each client also writes a key of its own, and reads it back */
+    bool are_by_home;  /* the home of a key decides which system has it */
     int32_t real_load; /* enum real_load: when the workload's own arrivals run */
     sim_time loss;     /* the time of the first fault; SIM_NEVER: there is none */
     sim_time tail;     /* LOAD_AFTER_LOSS before the clients stop */

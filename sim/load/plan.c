@@ -104,7 +104,7 @@ void load_plan_trial(struct load *load, struct client *client, struct draw *draw
 void load_plan_on_keys(struct load *load, struct client *client, struct draw *draw, struct plan *plan) {
     const struct workload_config *workload = load_workload_of(load, client);
     plan->kind = load_plan_kind(workload, plan, draw);
-    plan->key = plan->is_probe && workload->keys.kind == KEYS_HOMES
+    plan->key = plan->is_probe && workload->probes.are_by_home
                     ? keys_choose_of_home(&workload->keys, plan->home, draw)
                     : load_draw_key(load, client, draw, plan->kind == OP_WRITE);
     if (plan->kind == OP_WRITE && workload->deletions > 0) {

@@ -104,7 +104,7 @@ static void add_stream(struct load *load, const struct workload_config *workload
 static void add_homes(struct load *load, const struct workload_config *workload, struct probe_stream stream,
                       double share) {
     const struct keys_config *keys = &workload->keys;
-    if (keys->kind != KEYS_HOMES) {
+    if (!workload->probes.are_by_home) {
         add_stream(load, workload, stream, share);
         return;
     }

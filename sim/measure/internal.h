@@ -3,6 +3,7 @@
 #define SIM_MEASURE_INTERNAL_H
 
 #include "sim/measure/clients/budget.h"
+#include "sim/measure/clients/loss.h"
 #include "sim/measure/clients/retry_storm.h"
 #include "sim/measure/data/held_writes.h"
 #include "sim/measure/data/lost.h"
@@ -55,6 +56,8 @@ struct lazy_results {
     struct messages messages;
     struct side_table sides;
     struct names names;
+    struct loss_damage damage;
+    bool has_damage;
     struct design_results *design;                       /* NULL: not computed yet */
     void (*free_design)(struct design_results *results); /* set with `design` */
     struct windows *windows;                             /* by system; an element without items is not computed yet */

@@ -137,11 +137,12 @@ static sim_time moment_of_loss(const struct scenario *scenario, uint64_t seed) {
 
 /* A system may stop again after it is back, to hand over. If it is not back in the first two thirds of this time, the
  * judge repeats the run for longer. */
-static sim_time watch_of(const struct scenario *scenario, sim_time reconnect) {
+static sim_time watch_of(const struct scenario *scenario, bool takes_clients, sim_time reconnect) {
     sim_time watch = later(30 * SIM_SECOND, 3 * slowest_failover(scenario));
     for (const struct workload_config *it = scenario->workloads; it < scenario->workloads + scenario->workload_count;
          it++) {
-        const sim_time wait = later(reconnect, it->policy.avoid_after != SIM_NEVER ? it->policy.avoid_after : 0);
+        const bool asks_lost_nodes = it->policy.avoid_after != SIM_NEVER && !(takes_clients && it->policy.local_only);
+        const sim_time wait = later(reconnect, asks_lost_nodes ? it->policy.avoid_after : 0);
         watch = later(watch, (wait + calm_before_loss) / 2 * 3 + LOAD_AFTER_LOSS);
     }
     return watch;
@@ -300,8 +301,9 @@ void loss_case_write(const struct scenario *scenario, const struct scenario_case
     const bool takes_clients = loss_case_takes_clients(scenario, survive, which->lost);
     const bool moves = takes_clients && survive->reconnect.moves;
     const sim_time moment = moment_of_loss(scenario, seed);
-    json_set_time(tree, "duration",
-                  duration_of_loss(scenario, moment + watch_of(scenario, moves ? survive->reconnect.after : 0)));
+    json_set_time(
+        tree, "duration",
+        duration_of_loss(scenario, moment + watch_of(scenario, takes_clients, moves ? survive->reconnect.after : 0)));
     derive_set_seed(tree, seed);
     write_load(scenario, which, moves, tree);
     write_faults(scenario, which, takes_clients, moment, tree);

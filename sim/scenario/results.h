@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-enum { RESULTS_NUMBER = 12 };
+enum { RESULTS_NUMBER = 13 };
 
 #define FOUND_BY_HUNT "Found by a hunt with seed " /* begins the answer of a failure that a hunt has saved */
 

@@ -251,7 +251,7 @@ static void add_last_words(enum verdict verdict, const struct last_line *line, s
         return;
     }
     if (verdict == VERDICT_HOLDS) {
-        text_add(out, " · no guarantee is broken");
+        text_add(out, "%s", line->is_choice ? "" : " · no guarantee is broken");
         add_part(out, ", but ", line->worst.text);
     } else {
         add_part(out, " · ", line->undecided.text);

@@ -21,6 +21,7 @@ void report_next(const char *command, FILE *to); /* "spacelike view raft.json" *
 
 /* What the last line says after the verdict. */
 struct last_line {
+    bool is_choice;          /* among designs, of which others may break guarantees */
     struct phrase failure;   /* what is violated; "": nothing is, or the rest of the line says it */
     struct phrase undecided; /* likewise for what is inconclusive */
     struct phrase worst;     /* the worst warning about what happened; "": nothing did */

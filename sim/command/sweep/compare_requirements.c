@@ -200,7 +200,7 @@ static void print_next(const struct survey *survey) {
 
 static void print_verdict(const struct requirement_table *table) {
     const struct phrase rest = phrase_of(" · %.*s", (int)strlen(table->headline.text) - 1, table->headline.text);
-    report_last_line(table->verdict, (struct last_line){.warnings = 0}, rest.text, stdout);
+    report_last_line(table->verdict, (struct last_line){.is_choice = true}, rest.text, stdout);
 }
 
 static void print_json(const struct requirement_table *table) {

@@ -53,8 +53,9 @@ static void add_keys(const struct measures *measures, sim_time loss, struct loss
             continue;
         }
         damage->keys++;
-        damage->bare_keys += is_bare(measures, &finals, it, values);
-        damage->is_known &= finals.of(finals.context, it->system, it->key, true, values) > 0;
+        const uint32_t count = finals.of(finals.context, it->system, it->key, true, values);
+        damage->is_known &= count > 0;
+        damage->bare_keys += (count == 0 || values[0] == 0) && is_bare(measures, &finals, it, values);
     }
     free(values);
     const struct window always = {NULL, &(struct interval){0, SIM_NEVER}, 1};
@@ -72,7 +73,7 @@ static void add_keys(const struct measures *measures, sim_time loss, struct loss
     damage->is_known &= is_judged || damage->keys == 0;
 }
 
-struct loss_damage loss_damage(const struct measures *measures) {
+static struct loss_damage find_damage(const struct measures *measures) {
     const sim_time loss = loss_moment(measures);
     struct loss_damage damage = {.is_known = loss != SIM_NEVER};
     if (!damage.is_known) {
@@ -97,6 +98,14 @@ struct loss_damage loss_damage(const struct measures *measures) {
     damage.is_known &= has_written_keys || messages->count > 0;
     assert(damage.bare_keys <= damage.keys);
     return damage;
+}
+
+struct loss_damage loss_damage(const struct measures *measures) {
+    if (!measures->lazy->has_damage) {
+        measures->lazy->damage = find_damage(measures);
+        measures->lazy->has_damage = true;
+    }
+    return measures->lazy->damage;
 }
 
 bool value_rpo(const struct query *query, double *value) {

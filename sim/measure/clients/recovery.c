@@ -106,7 +106,8 @@ static struct followed_group *find_group(const struct measures *measures, struct
                                          .kind = it->kind,
                                          .endpoint = workload->endpoint_mix_count > 0 ? it->offset : 0,
                                          .place = config->client_regions[it->process],
-                                         .home = keys_home_of(&workload->keys, it->key)};
+                                         .home =
+                                             workload->probes.are_by_home ? keys_home_of(&workload->keys, it->key) : 0};
     for (uint32_t i = 0; i < groups->count; i++) {
         if (is_same_group(&groups->items[i].before, &wanted)) {
             return &groups->items[i];

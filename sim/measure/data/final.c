@@ -69,6 +69,17 @@ static uint32_t values_above(const struct measures *measures, uint32_t system, u
     return count;
 }
 
+static bool has_no_disk(const struct cluster *cluster, node_id node) {
+    for (uint32_t i = 0; i < cluster_occurrence_count(cluster); i++) {
+        const struct fault_occurrence *it = cluster_occurrence(cluster, i);
+        if (it->end == SIM_NEVER && cluster_configuration(cluster)->faults[it->fault].kind == FAULT_LOSE_DISK &&
+            fault_hits_node(it, node)) {
+            return !cluster_is_up(cluster, node);
+        }
+    }
+    return false;
+}
+
 /* The values at the system's live nodes. A node without a value for the key does not count: it may not be a replica of
  * it. */
 static uint32_t values_of_replicas(const struct measures *measures, uint32_t system, uint64_t key, bool with_siblings,
@@ -90,7 +101,16 @@ static uint32_t values_of_replicas(const struct measures *measures, uint32_t sys
         values[count++] = 0;
     }
     /* A value that no live node has may be on the disk of a node that is down. */
-    return with_siblings && is_empty && alive < config->nodes ? 0 : count;
+    for (node_id node = config->first_node; node < config->first_node + config->nodes && with_siblings && is_empty;
+         node++) {
+        if (!cluster_is_live(measures->cluster, node) && !has_no_disk(measures->cluster, node)) {
+            return 0;
+        }
+    }
+    if (count == 0 && with_siblings && alive > 0) { /* no disk is left that could have it */
+        values[count++] = 0;
+    }
+    return count;
 }
 
 /* Without a quorum, live nodes may have accepted a write that they cannot apply. Where each key has its own replicas,

@@ -75,7 +75,11 @@ static struct phrase system_words(const struct scenario *scenario, uint32_t syst
 
 static struct phrase leader_words(const struct scenario *scenario, const struct system_config *system) {
     if (system->model->home != nullptr && system->use_count > 1) {
-        return phrase_of("%u groups, each with its own leader", system->use_count);
+        uint32_t groups = 0;
+        for (uint32_t i = 0; i < system->use_count; i++) {
+            groups += system->uses[i].system != UINT32_MAX;
+        }
+        return phrase_of("the keys are split over %u groups", groups);
     }
     const uint32_t leader = system->model->has_leader && system->nodes > 1 ? first_leader_of(system) : UINT32_MAX;
     if (leader == UINT32_MAX || system->regions == nullptr || system->regions[leader] == CONFIG_NO_REGION) {
@@ -101,17 +105,19 @@ struct phrase deployment_words(const struct scenario *scenario) {
     const uint32_t target = scenario->workload_count > 0 ? scenario->workloads[0].target : 0;
     cJSON *tree = cJSON_Parse(scenario->resolved);
     struct phrase words = {""};
+    bool has_servers = false;
     for (uint32_t turn = 0; turn < scenario->system_count; turn++) {
         const uint32_t i = (target + turn) % scenario->system_count;
         const struct system_config *system = &scenario->systems[i];
         const struct product *product = like_product(json_get(json_get(tree, "systems"), system->name));
         const struct phrase own = system_words(scenario, i, product != nullptr && product->is_serverless);
+        has_servers |= product == nullptr || !product->is_serverless;
         if (own.text[0] != '\0') {
             append(&words, "; ", turn == 0 ? own : phrase_of("%s has %s", system->name, own.text));
             append(&words, "; ", turn == 0 ? leader_words(scenario, system) : (struct phrase){""});
         }
     }
     cJSON_Delete(tree);
-    append(&words, "; ", data_words(scenario));
+    append(&words, "; ", has_servers ? data_words(scenario) : phrase_of("no servers to pay for"));
     return words;
 }

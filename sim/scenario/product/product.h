@@ -152,7 +152,8 @@ struct product_harm {
     int64_t longer;   /* not 0: it only adds this many ns to a failover, or to the times in `turns_metrics` */
     /* Not 0: it only holds up the requests for a silent broker, until this time after the fault began, in ns. */
     int64_t client_wait;
-    bool needs_two_nodes; /* the loss of one node does no harm */
+    bool is_between_regions; /* it loses writes only with all nodes of a region */
+    bool needs_two_nodes;    /* the loss of one node does no harm */
     bool stays_down; /* it begins when a leader returns in the model, and never ends; `turns` covers only that time */
     const char *unless; /* a setting that closes the gap if the scenario turns it on; may be NULL */
     bool is_benefit;    /* the model has that stop, and the product does not */

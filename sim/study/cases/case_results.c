@@ -118,6 +118,8 @@ static struct phrase read_loss_limit(const struct run_expectation *judged, struc
     if (judged->reason.code == REASON_ACKNOWLEDGES_EARLY) {
         show(result, "at risk");
         result->strain = 0;
+    } else if (!is_rto && judged->has_value && judged->value > 0 && judged->bounds.high.value < 1e-6) {
+        show(result, "some"); /* they were acknowledged at the very moment of the loss */
     } else if (judged->verdict == VERDICT_VIOLATED && !judged->has_value) {
         const bool is_bare = reason_is_loss_of_all_copies(&judged->reason);
         show(result, is_rto ? "never" : is_bare ? "all" : "some");
@@ -193,6 +195,9 @@ static struct phrase read_expectation(const struct run *run, const struct run_ex
     if (goal->kind == EXPECT_CHECK && judged->verdict == VERDICT_HOLDS &&
         claim_is_regional(run->scenario, goal->subject)) {
         show(result, "within a region");
+    }
+    if (judged->reason.code == REASON_NOT_GUARANTEED) {
+        show(result, "no guarantee");
     }
     if (goal->kind == EXPECT_METRIC) {
         return read_metric(run, judged, result);
@@ -312,7 +317,8 @@ uint64_t case_results_run(const struct scenario *design, const struct scenario_c
     assert(scenario != NULL);     /* the reader has checked the requirements */
     scenario->is_changed = false; /* every expectation is a goal */
     struct run_report *report = memory_new(1, sizeof *report);
-    const struct run_options options = {.keep = KEEP_ONLY_METRICS, .checks = CHECKS_DEFER_SOMETIMES};
+    const struct run_options options = {.keep = KEEP_ONLY_METRICS,
+                                        .checks = CHECKS_DEFER_SOMETIMES | (which->is_light ? CHECKS_NO_CLAIMS : 0)};
     /* The healthy case is a loss's control run. */
     const struct evaluation_plan plan = {.control = which->kind == CASE_LOSS ? CONTROL_NEVER : CONTROL_IF_AFFORDABLE};
     struct run *run = evaluate(scenario, &options, &plan);

@@ -26,6 +26,20 @@ static const struct case_result *find_worst(const struct case_result *like, cons
     return worst;
 }
 
+/* Of the systems that requests wait for. A store of leases is none of them. */
+static bool is_serving_leader_lucky(const struct scenario *design) {
+    for (uint32_t i = 0; i < design->system_count; i++) {
+        bool serves = workloads_call(design->workloads, design->workload_count, i);
+        for (const struct system_config *it = design->systems; it < design->systems + design->system_count; it++) {
+            serves |= system_uses(it, i) && !it->is_replicated;
+        }
+        if (serves && seeds_place_leader_of(&design->systems[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void need(uint32_t *seeds, uint32_t least) {
     *seeds = least > *seeds ? least : *seeds;
 }
@@ -63,7 +77,7 @@ struct case_seeds case_seeds_needed(const struct scenario *design, const struct 
         } else {
             const bool has_figure = !isnan(it->limit),
                        has_faults = which->kind == CASE_AS_WRITTEN && design->fault_count > 0;
-            seeds.tries_leaders |= has_figure && is_leader_lucky;
+            seeds.tries_leaders |= has_figure && is_serving_leader_lucky(design);
             need(&seeds.full,
                  has_faults || seeds.tries_leaders || (has_figure && it->strain > near_limit) ? CASE_USUAL_SEEDS : 1);
         }

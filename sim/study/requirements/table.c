@@ -142,6 +142,18 @@ static void unbound_losses(struct requirement_row *row) {
     }
 }
 
+/* A latency that is too long at today's load needs no second explanation at a higher one. */
+static void explain_once(const struct requirement_table *table, struct requirement_row *row) {
+    for (uint32_t i = 0; i < table->column_count; i++) {
+        struct case_result *it = &row->cells[i].worst;
+        for (uint32_t k = 0; k < table->column_count && table->columns[i].is_load; k++) {
+            const struct case_result *other = &row->cells[k].worst;
+            it->is_latency &= table->columns[k].is_load || other->verdict != VERDICT_VIOLATED ||
+                              !text_is_same(other->shown, it->shown);
+        }
+    }
+}
+
 static uint64_t count_seeds(const struct requirement_row *row) {
     uint64_t count = 0;
     for (const struct case_result *it = row->results; it < row->results + row->result_count; it++) {
@@ -180,6 +192,7 @@ void requirement_table_finish(struct requirement_table *table) {
         for (uint32_t i = 0; i < table->column_count; i++) {
             row->cells[i] = make_cell(row, &table->columns[i]);
         }
+        explain_once(table, row);
         for (uint32_t i = 0; i < row->result_count; i++) {
             table->events += row->results[i].events;
         }

@@ -2,6 +2,7 @@
 #include "sim/study/requirements/table.h"
 
 #include "sim/base/memory.h"
+#include "sim/base/shell.h"
 #include "sim/report/design/deployment.h"
 #include "sim/report/goals.h"
 #include "sim/report/metric_words.h"
@@ -175,7 +176,11 @@ struct phrase requirement_case_words(const struct requirement_cell *cell) {
     if (cell->results == 0) {
         return (struct phrase){""};
     }
-    return phrase_of("--case %s --seed %llu", cell->worst.case_name, (unsigned long long)cell->worst.seed);
+    struct text name = {0};
+    shell_word(&name, cell->worst.case_name);
+    const struct phrase words = phrase_of("--case %s --seed %llu", name.bytes, (unsigned long long)cell->worst.seed);
+    text_free(&name);
+    return words;
 }
 
 /* ---- Around the table ---- */

@@ -83,7 +83,8 @@ extern const struct product product_dynamo, product_cassandra, product_scylladb,
 #define DYNAMODB_SENDS_LATE                                                                                            \
     {                                                                                                                  \
         .gap = {GAP_ALWAYS, NULL, "the seconds that DynamoDB may take to send a write to other regions"}, .turns = "", \
-        .turns_metrics = METRIC_RECOVERY_POINT | METRIC_STALE | METRIC_STALENESS, .longer = 3 * SECONDS                \
+        .turns_metrics = METRIC_RECOVERY_POINT | METRIC_STALE | METRIC_STALENESS, .longer = 3 * SECONDS,               \
+        .is_between_regions = true                                                                                     \
     }
 #define DYNAMODB_WAITS_FOR_LEASE                                                                                       \
     {                                                                                                                  \

@@ -51,6 +51,14 @@ static sim_time first_fault(const struct scenario *scenario) {
     return first;
 }
 
+static bool has_router(const struct scenario *scenario) {
+    bool has = false;
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        has |= scenario->systems[i].model->home != nullptr;
+    }
+    return has;
+}
+
 static void check_probes(struct reader *reader, const cJSON *item, const struct workload_config *workload) {
     const struct workload_description *kind = &workload_kinds[workload->kind];
     if (workload_is_light(workload) && !workload_can_be_light(workload)) {
@@ -70,6 +78,7 @@ void probes_fill(struct reader *reader) {
     for (struct workload_config *it = reader->workloads; it < reader->workloads + scenario->workload_count; it++) {
         item = designs_next_workload(reader->source->tree, item);
         it->probes.are_sent = json_get(item, "probes") != nullptr;
+        it->probes.are_by_home = it->keys.kind == KEYS_HOMES && has_router(scenario);
         it->probes.loss = first_fault(scenario);
         it->probes.tail = (it->until < scenario->duration ? it->until : scenario->duration) - LOAD_AFTER_LOSS;
         check_probes(reader, json_get(item, "probes"), it);
