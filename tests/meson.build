@@ -532,6 +532,7 @@ scripts = {
   'command/sweep/auto_seeds': 'quick',
   'command/sweep/choosing': 'slow',
   'command/sweep/ledger': 'slow',
+  'command/sweep/losses': 'slow',
   'command/sweep/requirements': 'slow',
   'command/sweep/searching': 'slow',
   'models/paxos_duel': 'quick',
@@ -627,7 +628,7 @@ test('models-deployed_designs-all', find_program('models/deployed_designs'), arg
 test('models-products-all', find_program('models/products'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
 test('models-at_rest-all', find_program('models/at_rest'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
 test('models-machine_settings-all', find_program('models/machine_settings'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
-foreach name : ['base/pairs', 'base/users_text', 'hunt/hunting', 'hunt/referee', 'sweep/ledger', 'sweep/requirements']
+foreach name : ['base/pairs', 'base/users_text', 'hunt/hunting', 'hunt/referee', 'sweep/ledger', 'sweep/losses', 'sweep/requirements']
   test('command-@0@-all'.format(name.replace('/', '-')), find_program('command' / name), args: [spacelike, '--all'], protocol: 'tap', suite: 'full')
 endforeach
 # The same with 200 comparisons, 20 capacities and 100 scenarios.

@@ -15,7 +15,8 @@ struct lease {
     /* The value is the result of an increment or append. It inherits the previous value's lifetime, and may occur
      * again. */
     bool is_counted;
-    bool is_sure; /* the write or renewal certainly happened */
+    bool has_lifetime; /* by its own workload */
+    bool is_sure;      /* the write or renewal certainly happened */
 };
 
 static struct lease lease_of(const struct load *load, uint32_t index) {
@@ -27,14 +28,16 @@ static struct lease lease_of(const struct load *load, uint32_t index) {
                           .until = operation->invoked + (is_counted ? 0 : lifetime),
                           .operation = index,
                           .is_counted = is_counted,
+                          .has_lifetime = lifetime > 0,
                           .is_sure = operation->outcome == OUTCOME_OK};
 }
 
 static bool has_lease(const struct load *load, const struct operation *operation) {
     bool changes = operation->kind != OP_READ && (operation->kind != OP_WRITE || operation->value != 0);
     bool is_refused = operation->kind == OP_CAS && operation->outcome == OUTCOME_OK && operation->result == 0;
-    return load->config->workloads[operation->workload].lifetime > 0 && changes && operation->outcome != OUTCOME_FAIL &&
-           !is_refused;
+    const bool may_expire =
+        load->config->workloads[operation->workload].lifetime > 0 || operation_kinds[operation->kind].accumulates;
+    return may_expire && changes && operation->outcome != OUTCOME_FAIL && !is_refused;
 }
 
 static int compare(int64_t a, int64_t b) {
@@ -73,10 +76,16 @@ static struct lease *find_leases(const struct load *load, uint32_t *count) {
     }
     qsort(leases, all, sizeof *leases, compare_leases);
     *count = 0;
-    for (uint32_t i = 0; i < all; i++) {
+    bool key_expires = false;
+    for (uint32_t i = 0, key_end = 0; i < all; i++) {
+        if (i == key_end) {
+            for (key_expires = false; key_end < all && leases[key_end].key == leases[i].key; key_end++) {
+                key_expires |= leases[key_end].has_lifetime;
+            }
+        }
         bool is_first = i == 0 || leases[i].is_counted || leases[i].key != leases[i - 1].key ||
                         leases[i].value != leases[i - 1].value;
-        if (is_first && leases[i].until <= world_now(load->world)) {
+        if (is_first && key_expires && leases[i].until <= world_now(load->world)) {
             leases[(*count)++] = leases[i];
         }
     }

@@ -20,7 +20,10 @@ enum page_fate {
     PAGE_AUDITED  /* like PAGE_KEPT, for a page loaded after the quiet period */
 };
 
-enum { OPERATION_NOT_SENT = UINT16_MAX }; /* it has ended with REASON_NOT_SENT */
+enum {
+    OPERATION_NOT_SENT = UINT16_MAX,    /* it has ended with REASON_NOT_SENT */
+    OPERATION_ABORTED = UINT16_MAX - 1, /* a transaction has failed for a conflict with another */
+};
 
 struct operation {
     sim_time invoked;
@@ -40,7 +43,7 @@ struct operation {
     uint16_t workload; /* index of the workload in the scenario */
     /* For a read of a staleness workload: its position in `after`, from 1; for a page load, or a read of a counter or
      * set: enum page_fate; for a request to an endpoint: `endpoint` of the request; for a receive: how often the
-     * consumer has crashed before. For any failure, it may be OPERATION_NOT_SENT. */
+     * consumer has crashed before. For any failure, it may be OPERATION_NOT_SENT or OPERATION_ABORTED. */
     uint16_t offset;
     /* Number of page loads that this one represents, if the history holds only a random sample; 0: only itself. */
     uint16_t stands_for;

@@ -241,6 +241,9 @@ void load_on_end(void *context, const struct call *call, const struct reply *rep
     operation->result = reply->value;
     operation->expected = reply->is_rejected || is_refused ? 1 : operation->expected;
     operation->offset = is_not_sent ? OPERATION_NOT_SENT : operation->offset;
+    if (operation->kind == OP_TRANSACTION && outcome == OUTCOME_FAIL && is_abort(reply)) {
+        operation->offset = OPERATION_ABORTED;
+    }
     operation->served_by = reply->from;
     operation->completed = world_now(load->world);
     if (outcome != OUTCOME_OK && !is_not_sent && load->on_failure != NULL) {

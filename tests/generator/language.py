@@ -54,8 +54,9 @@ VALUES = {
     "drop-messages.type": ["request", "reply"], "fire-timer.timer": ["election"], "times": [10, 20], "ppm": [200], "clock-jump.by": ["-2s", "2s"],
     "step.append": ["db.lists"], "step.publish": ["jobs.todo"], "step.call": ["helper.work"], "step.hold": ["db"], "step.transaction": ["db"], "step.repeat": [2, [1, 3]],
     "step.key": ["id", "request", {"uniform": {"count": 10}}], "step.need": [1], "step.least": [-5], "step.by": [-1, 2], "step.most": [5], "step.take": ["db.lists"],
-    "expectation.clients": [A], "expectation.keys": ["home", A], "expectation.seeds": ["1-2"], "expectation.of": ["put"],
-    "expectation.in": ["db.items"], "expectation.window": ["all", "normal", "partition", {"from": "5s", "to": "15s"}],
+    "expectation.clients": [A, "each"], "expectation.keys": ["home", A], "expectation.seeds": ["1-2"], "expectation.of": ["put"],
+    "expectation.in": ["db.items"], "expectation.window": ["all", "normal", "partition", "after-loss", {"from": "5s", "to": "15s"}],
+    **dict.fromkeys(["workload.reconnect", "expectation.reconnect"], ["3s", "usual", "never"]), "system.servers": ["main", "db"],
     "pods.balancer": ["main"]}
 
 

@@ -164,6 +164,12 @@ class Judge:
             harm = self.unexplained(failures(self.run(scenario)), "backlog-grows", with_rare_messages(scenario))
             yield from self.unexplained(harm, ("backlog-grows", "work-lost"), with_applications(scenario, calm["saved"]))
 
+    def cells_with_room(self, scenario):
+        """A small pool can be the bottleneck at which an outage's backlog never ends. A lower rate cures that."""
+        cells = self.cells(scenario)
+        pools = [((*path, "pool"), 1000) for path, it in workloads_of(scenario).items() if "pool" in it]
+        return self.cells(edited(scenario, *pools)) if pools and cells.get((0, "rto"), {}).get("shown") == "never" else cells
+
     def survival(self, scenario):
         """`survive` agrees with the calculated survival, which ignores time."""
         unit = requirement_of(scenario)
@@ -176,7 +182,7 @@ class Judge:
         if not counts or any(it.get("tight_deadline") for it in limits) or is_one_sided and min(counts) == 0 < max(counts):
             return
         self.applied["survival"] += 1
-        cells = self.cells(scenario)
+        cells = self.cells_with_room(scenario)
         rto, rpo = cells[0, "rto"], cells.get((0, "rpo"), {})
         if min(counts) == 0 and rto["verdict"] == "holds":
             yield f"passes the loss of a {unit}", f"{rto}, but it survives: {survives['words']}"
@@ -193,7 +199,7 @@ class Judge:
         if not all(calm and calm["verdict"] == "holds" for calm in map(self.calm, (scenario, changed))):
             return
         self.applied["steady"] += 1
-        before, after = self.cells(scenario), self.cells(changed)
+        before, after = self.cells_with_room(scenario), self.cells_with_room(changed)
         for key in sorted(before.keys() & after.keys()):
             verdicts = {before[key]["verdict"], after[key]["verdict"]}
             low, high = sorted(float("inf") if it[key]["value"] is None else it[key]["value"] for it in (before, after))

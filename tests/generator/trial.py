@@ -7,7 +7,6 @@ import sys
 import tempfile
 from pathlib import Path
 
-from generator.known_faults import KNOWN_FAULTS
 from generator.language import DATA
 from generator.relations import Judge
 from generator.scenarios import Generator, edited
@@ -56,34 +55,25 @@ class Trial:
         return scenario
 
     def case(self, name, scenario, relations):
-        """A known fault makes it a skipped case."""
         self.judge.outputs.clear()
-        known, problems, text = set(), [], json.dumps(scenario)
+        problems = []
         for relation in relations:
             for code, details in self.judge.alarms(relation, scenario):
-                faults = {it for it, (_, alarm, marks) in KNOWN_FAULTS.items() if re.match(alarm, f"{code}: {details}") and re.search(marks, text)}
-                known |= faults
-                if not faults and not problems:
+                if not problems:
                     small = scenario if self.files or "status -" in code else self.shrink(scenario, relation, code)  # a hang is too dear
                     self.failures.mkdir(exist_ok=True)
                     file = self.failures / (re.sub(r"\W+", "-", name) + ".json")
                     file.write_text(json.dumps(small) + "\n")
                     problems = [code, dict(self.judge.alarms(relation, small)).get(code, details), json.dumps(small), f"saved as {file}"]
-        if known and not problems:
-            tap.skip(name, "known fault: " + ", ".join(sorted(known)))
-        else:
-            tap.case(name, problems)
+        tap.case(name, problems)
 
     def check_files(self, relations):
         for file in self.files:
             self.case(file.stem, json.loads(file.read_text()), relations)
 
-    def check_known_faults(self, relations):
-        for name, (relation, alarm, marks) in KNOWN_FAULTS.items():
-            if relation in relations:
-                sample = json.loads((DATA / "known-faults" / f"{name}.json").read_text())
-                is_there = any(re.match(alarm, ": ".join(it)) for it in self.judge.alarms(relation, sample)) and re.search(marks, json.dumps(sample))
-                tap.case(f"the known fault {name} is still there", [] if is_there else ["it is gone: delete it from known_faults.py, and move its sample to the folder fixed"])
+    def check_former_faults(self, folder, relations):
+        for file in sorted((DATA / folder).glob("*.json")) if self.seeds[:1] == range(1, 2) else ():
+            self.case(f"the former fault {file.stem}", json.loads(file.read_text()), relations)
 
     def check_applied(self, least_shares):
         """A relation whose preconditions are seldom met would pass for nothing."""

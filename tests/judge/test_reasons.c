@@ -17,7 +17,7 @@ struct example {
     const char *system, *load, *faults, *expect, *more;
     const char *whole, *script, *file; /* in their place; a file is in tests/data */
     int seconds;
-    bool has_no_load, is_case, is_changed, is_stopped, needs_extensions;
+    bool has_no_load, is_case, is_changed, is_stopped, needs_extensions, loses_too_much;
 
     struct run_options options;
     enum rerun_end (*planner)(struct planner *planner, const struct rerun *rerun, void *answer);
@@ -64,6 +64,11 @@ static enum rerun_end loses_writes_of_unknown_age(struct planner *, const struct
 #define ASYNC_LEADER "'model': 'leader', 'nodes': 3, 'params': {'replication': 'async'}"
 #define ONE_COPY QUORUM ", 'params': {'n': 1, 'r': 1, 'w': 1}"
 #define SHORT_GRACE QUORUM ", 'params': {'w': 1, 'contact': 'drawn', 'anti_entropy': '0s', 'tombstone_grace': '60s'}"
+#define SLOW_CORE "'cores': 1, 'service': {'request': '10ms'}"
+#define SLOW_NODES QUORUM ", 'params': {'r': 1, 'w': 1, 'contact': 'needed'}, " SLOW_CORE
+#define HEAVY_READS                                                                                                    \
+    "'kind': 'kv', 'arrivals': {'uniform': '270/s'}, 'mix': {'read': 1}, 'route': 'random', 'probes': {'real_load': "  \
+    "'briefly'}"
 #define SPREAD ", 'placement': ['virginia', 'ireland', 'tokyo']"
 #define REGIONS "'network': {'regions': ['virginia', 'ireland', 'tokyo']}"
 #define SLOW_NETWORK "'network': {'latency': {'uniform': ['1ms', '90ms']}}"
@@ -241,6 +246,29 @@ static const struct example examples[] = {
      .faults = CRASH("'leader'"), .expect = RTO},
     {REASON_CLIENTS_STOP_EARLY, VERDICT_INCONCLUSIVE, .faults = CRASH("['store/1', 'store/2']"), .expect = RTO,
      .planner = has_no_budget},
+    {REASON_UNSERVED_BEFORE_LOSS, VERDICT_INCONCLUSIVE, .load = USUAL_LOAD ", 'deadline': '1us', 'probes': {}",
+     .faults = CRASH("'leader'"), .expect = RTO},
+    {REASON_KIND_UNTRIED, VERDICT_INCONCLUSIVE, .load = USUAL_LOAD ", 'mix': {'read': 0.999999, 'write': 0.000001}",
+     .faults = CRASH("'leader'"), .expect = RTO},
+    {REASON_REQUESTS_TOO_RARE, VERDICT_INCONCLUSIVE,
+     .load = "'kind': 'kv', 'clients': 1, 'arrivals': {'trace': ['2s', '3999ms', '10s', '19s']}, 'mix': {'write': 1}, "
+             "'deadline': '50ms'",
+     .faults = CRASH("'leader'"), .expect = RTO, .seconds = 20},
+    {REASON_RECONNECT_ASSUMED, VERDICT_INCONCLUSIVE, .system = RAFT SPREAD, .load = USUAL_LOAD ", 'reconnect': 'usual'",
+     .faults = "{'at': '4s', 'partition': {'isolate': 'tokyo'}}", .expect = RTO, .more = REGIONS, .seconds = 30},
+    {REASON_OVERLOADED_AFTER_LOSS, VERDICT_VIOLATED, .system = SLOW_NODES, .load = HEAVY_READS,
+     .faults = CRASH("'store/1'"), .expect = RTO, .seconds = 20},
+    {REASON_BACKLOG_AFTER_LOSS, VERDICT_VIOLATED, .system = "'model': 'queue', 'nodes': 3",
+     .load = "'kind': 'queue', 'arrivals': {'uniform': '50/s'}, 'consumers': 1, 'work': '50ms', 'probes': {}",
+     .faults = CRASH("'follower'"), .expect = RTO, .seconds = 40},
+    {REASON_LOSES_TOO_MUCH, VERDICT_INCONCLUSIVE, .faults = CRASH("'all'"), .expect = RTO, .loses_too_much = true},
+    {REASON_NO_PRICE_OF_REQUESTS, VERDICT_INCONCLUSIVE, .system = "'like': 'dynamodb'",
+     .expect = AT_MOST("cost.per_hour", "1"), .more = "'prices': {'node_hour': 1}"},
+    {REASON_SERVER_OVERLOADED, VERDICT_INCONCLUSIVE,
+     .whole = "{'duration': '6s', 'systems': {'a': {'model': 'memory', " SLOW_CORE
+              "}, 'b': {'model': 'memory', 'servers': 'a', " SLOW_CORE
+              "}}, 'workloads': {'a': {'kind': 'kv', 'target': 'a', 'arrivals': {'uniform': '60/s'}}, 'b': {'kind': "
+              "'kv', 'target': 'b', 'arrivals': {'uniform': '60/s'}}}}"},
     {REASON_RECOVERS, VERDICT_HOLDS, .faults = CRASH("'leader'"), .expect = RTO},
     {REASON_NEVER_RECOVERS, VERDICT_VIOLATED, .faults = CRASH("['store/1', 'store/2']"), .expect = RTO},
     {REASON_WRITES_LOST, VERDICT_HOLDS, .faults = CRASH("'leader'"), .expect = RPO},
@@ -351,6 +379,7 @@ START_TEST(an_example_has_its_reason_and_verdict) {
     }
     struct scenario *scenario = scenario_of_example(example);
     scenario->is_case = example->is_case;
+    scenario->loses_too_much = example->loses_too_much;
     scenario->is_changed = example->is_changed;
     struct run_options options = example->options;
     options.progress = example->is_stopped ? stop_after_two_seconds : nullptr;

@@ -294,11 +294,13 @@ static const struct fault_config faults[] = {
      .group_count = 1}};
 
 #define GIB 1073741824.0
-static const struct price prices[] = {{"node_hour", 3600},
-                                      {"cross_region_gib", GIB},
-                                      {"network_gib", 2 * GIB},
-                                      {"disk_gib", 3 * GIB},
-                                      {"million_syncs", 5e6}};
+#define PRICES                                                                                                         \
+    {                                                                                                                  \
+        [PRICE_NODE_HOUR] = 3600, [PRICE_CROSS_REGION_GIB] = GIB, [PRICE_NETWORK_GIB] = 2 * GIB,                       \
+        [PRICE_DISK_GIB] = 3 * GIB, [PRICE_MILLION_SYNCS] = 5e6                                                        \
+    }
+static const struct tariff tariffs[SYSTEMS] = {
+    [STORE] = {.prices = PRICES, .servers = 3}, [SHOP] = {.prices = PRICES, .servers = 2}};
 static const sim_time after[] = {480 * MS, 580 * MS};
 
 static struct system_config systems[SYSTEMS];
@@ -347,8 +349,7 @@ static void configure(bool is_reversed) {
                                       .workload_count = WORKLOADS,
                                       .faults = faults,
                                       .fault_count = 4,
-                                      .prices = prices,
-                                      .price_count = 5,
+                                      .tariffs = tariffs,
                                       .warmup = WARMUP * MS,
                                       .duration = ENDED * MS,
                                       .outage_after = SIM_SECOND};

@@ -136,7 +136,7 @@ struct lab {
     struct selector_group groups[1];
     struct fault_config faults[2];
     struct workload_config workload;
-    struct price price;
+    struct tariff tariff;
     struct cluster_config cluster_config;
     struct load_config load_config;
     struct measures_config config;
@@ -180,7 +180,7 @@ static void configure(struct lab *lab) {
                                              .policy.deadline = SIM_SECOND,
                                              .policy.route = ROUTE_LEADER,
                                              .policy.retries = {.attempts = 1, .timeout = SIM_NEVER}};
-    lab->price = (struct price){"node_hour", 3600};
+    lab->tariff = (struct tariff){.prices[PRICE_NODE_HOUR] = 3600, .servers = 3};
     lab->cluster_config = (struct cluster_config){.network = &lab->network,
                                                   .systems = &lab->system,
                                                   .system_count = 1,
@@ -194,8 +194,7 @@ static void configure(struct lab *lab) {
                                            .workload_count = 1,
                                            .faults = lab->faults,
                                            .fault_count = 2,
-                                           .prices = &lab->price,
-                                           .price_count = 1,
+                                           .tariffs = &lab->tariff,
                                            .warmup = SIM_SECOND,
                                            .duration = 10 * SIM_SECOND,
                                            .outage_after = SIM_SECOND};
@@ -460,7 +459,7 @@ END_TEST
 START_TEST(a_run_that_was_stopped_ends_its_windows_then) {
     struct lab lab;
     configure(&lab);
-    lab.config.price_count = 0;
+    lab.config.tariffs = nullptr;
     lab.faults[1] = (struct fault_config){.name = "kill more",
                                           .kind = FAULT_CRASH,
                                           .at = 3000 * MS,

@@ -64,9 +64,7 @@ START_TEST(whole_file_keys_are_read) {
     ck_assert(scenario->is_large);
     ck_assert_uint_eq(scenario->node_count, 6);
     ck_assert_uint_eq(scenario->endpoint_count, 6 + 5 + 4 + 2 + 2);
-    ck_assert_uint_eq(scenario->price_count, 2);
-    ck_assert_str_eq(scenario->prices[1].name, "cross_region_gib");
-    ck_assert_double_eq(scenario->prices[1].amount, 0.02);
+    ck_assert_double_eq(scenario->tariffs[0].prices[PRICE_CROSS_REGION_GIB], 0.02);
     ck_assert_uint_eq(scenario->phase_count, 1);
     ck_assert_str_eq(scenario->phases[0].name, "peak");
     ck_assert_int_eq(scenario->phases[0].at, 20 * SIM_SECOND);

@@ -474,18 +474,30 @@ static bool prints_tap(const struct test *test) {
     return !test->is_json && !test->is_terminal;
 }
 
-static void print_point(const struct test *test, size_t index) {
+/* The cases of one design do not repeat each other's findings. */
+static void print_point(struct test *test, size_t index) {
     const struct test_point *point = &test->points[index];
     if (!prints_tap(test)) {
         return;
+    }
+    if (point->named_case == NULL || index == 0 || !test_points_share_design(point - 1, point)) {
+        text_free(&test->told);
     }
     printf("%s %zu - ", point->status == EXIT_HELD ? "ok" : "not ok", index + 1);
     print_point_name(point, stdout);
     printf("%s%s\n", point->skipped != NULL ? " # SKIP " : "", point->skipped != NULL ? point->skipped : "");
     for (const char *line = point->output; line != NULL && *line != '\0';) {
         size_t length = strcspn(line, "\n");
-        printf("# %.*s\n", (int)length, line);
+        char *whole = memory_format("\n%.*s\n", (int)length, line);
+        if (test->told.length == 0 || strstr(test->told.bytes, whole) == NULL) {
+            printf("# %s", whole + 1);
+        }
+        free(whole);
         line += length + (line[length] == '\n');
+    }
+    if (point->findings != NULL) {
+        text_add(&test->told, "\n");
+        findings_add_lines(point->findings, &test->told);
     }
     fflush(stdout);
 }
@@ -606,6 +618,7 @@ static void free_test(struct test *test) {
         free(test->abouts[i].question);
     }
     text_free(&test->notes);
+    text_free(&test->told);
     text_free(&test->totals);
     free(test->abouts);
     paths_free(&test->files);

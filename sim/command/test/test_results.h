@@ -50,6 +50,7 @@ struct test {
     struct text notes;  /* what these have to say besides failures */
     struct text totals; /* and their part of the last line */
     size_t printed;     /* number of points printed so far, in order */
+    struct text told;   /* the findings that these have about the current design */
     bool with_large;
     bool with_all_designs;
     bool with_hashes;

@@ -28,6 +28,8 @@ struct followed_group {
     uint32_t normal_count;
     uint32_t later, asked;  /* requests since the loss; and those that have ended, or are bad */
     sim_time longest_delay; /* of a good request, beyond what is normal */
+    uint32_t aborts;        /* in a row */
+    sim_time first_abort;
     struct detector usual, lenient;
 };
 
@@ -78,8 +80,16 @@ static sim_time delay_of(const struct measures *measures, const struct followed_
     return latency - (group->normal_count > 0 ? group->normal_sum / group->normal_count : 0);
 }
 
-static bool is_bad(const struct measures *measures, const struct followed_group *group, const struct operation *it) {
-    return delay_of(measures, group, it) > overdue_by || (it->completed != SIM_NEVER && !is_answered(measures, it));
+/* True: it is bad. A conflict is no sign of an outage, unless nothing else gets through. Call it for a group's requests
+ * in their order. */
+static bool take_request(const struct measures *measures, struct followed_group *group, const struct operation *it) {
+    constexpr uint32_t most_aborts = 4;
+    const bool is_aborted = it->offset == OPERATION_ABORTED;
+    group->first_abort = group->aborts == 0 ? it->invoked : group->first_abort;
+    group->aborts = is_aborted ? group->aborts + 1 : 0;
+    const bool is_blocked = group->aborts > most_aborts && it->invoked - group->first_abort > overdue_by;
+    const bool has_failed = it->completed != SIM_NEVER && !is_answered(measures, it) && (!is_aborted || is_blocked);
+    return has_failed || delay_of(measures, group, it) > overdue_by;
 }
 
 /* ---- Groups ---- */
@@ -136,7 +146,7 @@ static struct groups list_groups(const struct measures *measures, sim_time loss,
         struct followed_group *group = find_group(measures, &groups, it);
         if (group != nullptr && it->invoked >= counted.from && it->completed <= counted.until) {
             group->before.asked++;
-            group->before.bad += is_bad(measures, group, it);
+            group->before.bad += take_request(measures, group, it);
         }
     }
     return groups;
@@ -187,7 +197,7 @@ static void follow_groups(const struct measures *measures, struct groups *groups
     for (const struct operation *it = all->operations; it < all->operations + all->count && it->invoked < time.until;
          it++) {
         struct followed_group *group = it->completed >= time.from ? find_group(measures, groups, it) : nullptr;
-        const bool is_trouble = group != nullptr && is_bad(measures, group, it);
+        const bool is_trouble = group != nullptr && take_request(measures, group, it);
         if (group != nullptr && !is_trouble && delay_of(measures, group, it) > group->longest_delay) {
             group->longest_delay = delay_of(measures, group, it);
         }

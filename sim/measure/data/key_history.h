@@ -33,6 +33,7 @@ struct key_history {
     /* After the key was deleted, an increment without a reply may have started again from 0, and repeated any old value
      * up to this one. 0: none. */
     int64_t repeats_up_to;
+    bool expires; /* some write gives it a lifetime */
 };
 
 /* The histories of all keys, ordered by system and key. The other arrays hold the data that they point into. */

@@ -66,13 +66,9 @@ static bool split_list(const struct evidence *evidence, const struct key_history
 static bool keeps_lists(const struct evidence *evidence, const struct key_history *key_history) {
     bool has_append = false;
     for (uint32_t i = 0; i < key_history->count; i++) {
-        const struct operation *it = &evidence->history->operations[key_history->operations[i]];
-        if (evidence->config->workloads[it->workload].lifetime > 0) {
-            return false;
-        }
-        has_append = has_append || it->kind == OP_APPEND;
+        has_append = has_append || evidence->history->operations[key_history->operations[i]].kind == OP_APPEND;
     }
-    return has_append;
+    return has_append && !key_history->expires;
 }
 
 /* free() the result's `elements`. */
@@ -261,13 +257,10 @@ static void judge_difference(const struct evidence *evidence, const struct key_h
 
 /* A key with a lifetime expires at a time that clients do not know. So a replica that is already empty does not count
  * as different: the key merely expired there first. */
-static bool is_different(const struct evidence *evidence, const struct key_history *key_history, const int64_t *values,
-                         uint32_t count) {
-    const struct operation *first = &evidence->history->operations[key_history->operations[0]];
-    bool expires = evidence->config->workloads[first->workload].lifetime > 0;
+static bool is_different(const struct key_history *key_history, const int64_t *values, uint32_t count) {
     int64_t common = values[0];
     for (uint32_t i = 1; i < count; i++) {
-        if (values[i] != common && !(expires && (values[i] == 0 || common == 0))) {
+        if (values[i] != common && !(key_history->expires && (values[i] == 0 || common == 0))) {
             return true;
         }
         common = common == 0 ? values[i] : common;
@@ -288,7 +281,7 @@ bool lost_divergent_keys(const struct filter *filter, const struct key_histories
             continue;
         }
         uint32_t count = finals->of(finals->context, key_history->system, key_history->key, false, values);
-        if (is_different(evidence, key_history, values, count)) {
+        if (is_different(key_history, values, count)) {
             judge_difference(evidence, key_history, values, count, evidence->ended - patience, remains);
         } else {
             remains->judged += count > 1 && last >= 0;

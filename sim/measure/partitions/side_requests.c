@@ -1,6 +1,7 @@
 #include "sim/measure/partitions/side_requests.h"
 
 #include "sim/base/memory.h"
+#include "sim/load/load.h"
 #include "sim/measure/clients/operations.h"
 
 #include <assert.h>
@@ -107,9 +108,21 @@ static void add_attempts(struct finder *finder, uint32_t index) {
     }
 }
 
+/* A client that has left its lost region is on no side. */
+static uint16_t side_of_client(const struct finder *finder, const struct operation *operation) {
+    const struct cluster *cluster = finder->sides->cluster;
+    const uint16_t side = partition_sides_of_client(finder->sides, finder->stretch, operation->process);
+    const struct workload_config *workload = &finder->evidence->config->workloads[operation->workload];
+    if (side == SIDE_NONE || !workload->reconnect.moves) {
+        return side;
+    }
+    const sim_time lost = load_lost_at(cluster, cluster_configuration(cluster)->client_regions[operation->process]);
+    return lost != SIM_NEVER && operation->invoked >= lost + workload->reconnect.after ? SIDE_NONE : side;
+}
+
 static void add_operation(struct finder *finder, uint32_t index) {
     const struct operation *operation = &finder->evidence->history->operations[index];
-    const uint16_t side = partition_sides_of_client(finder->sides, finder->stretch, operation->process);
+    const uint16_t side = side_of_client(finder, operation);
     struct side_request request = {.operation = index,
                                    .place = side,
                                    .is_confined = side != SIDE_NONE,
@@ -136,8 +149,7 @@ static uint32_t add_stretch(struct finder *finder, uint32_t first) {
     uint32_t end = first;
     for (; end < history->count && history->operations[end].invoked < finder->stretch->until; end++) {
         if (is_in_stretch(finder, &history->operations[end])) {
-            const uint16_t side =
-                partition_sides_of_client(finder->sides, finder->stretch, history->operations[end].process);
+            const uint16_t side = side_of_client(finder, &history->operations[end]);
             if (side != SIDE_NONE) {
                 finder->places[side].has_clients = true;
             }

@@ -32,11 +32,28 @@ static struct phrase take_regions(const struct network_config *network, uint32_t
                      all > most_named ? phrase_of("%u regions", all).text : list.text);
 }
 
+static bool has_groups(const struct system_config *system) {
+    return system->model->home != nullptr && system->use_count > 1;
+}
+
+/* The servers of a group count as those of the system that splits its keys over the groups. */
+static uint32_t owner_of(const struct scenario *scenario, const struct server_config *server) {
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        const struct system_config *system = &scenario->systems[i];
+        for (uint32_t use = 0; use < system->use_count && has_groups(system); use++) {
+            if (system->uses[use].system == server->system) {
+                return i;
+            }
+        }
+    }
+    return server->system;
+}
+
 static struct phrase zone_words(const struct scenario *scenario, uint32_t system, uint32_t regions) {
     bool *is_used = memory_new(scenario->network.region_count + scenario->network.implied_count + 1, sizeof *is_used);
     uint32_t zones = 0, servers = 0;
     for (const struct server_config *it = scenario->servers; it < scenario->servers + scenario->server_count; it++) {
-        if (it->system == system && it->zone != CONFIG_NO_REGION) {
+        if (owner_of(scenario, it) == system && it->zone != CONFIG_NO_REGION) {
             zones += !is_used[it->zone];
             servers++;
             is_used[it->zone] = true;
@@ -51,8 +68,8 @@ static struct phrase system_words(const struct scenario *scenario, uint32_t syst
     const struct network_config *network = &scenario->network;
     uint32_t *counts = memory_new(network->region_count + 1, sizeof *counts), servers = 0, regions = 0, most = 0;
     for (const struct server_config *it = scenario->servers; it < scenario->servers + scenario->server_count; it++) {
-        servers += it->system == system;
-        if (it->system == system && it->zone != CONFIG_NO_REGION) {
+        servers += owner_of(scenario, it) == system;
+        if (owner_of(scenario, it) == system && it->zone != CONFIG_NO_REGION) {
             const uint32_t count = ++counts[network_region_of(network, it->zone)];
             regions += count == 1;
             most = count > most ? count : most;
@@ -74,7 +91,7 @@ static struct phrase system_words(const struct scenario *scenario, uint32_t syst
 }
 
 static struct phrase leader_words(const struct scenario *scenario, const struct system_config *system) {
-    if (system->model->home != nullptr && system->use_count > 1) {
+    if (has_groups(system)) {
         uint32_t groups = 0;
         for (uint32_t i = 0; i < system->use_count; i++) {
             groups += system->uses[i].system != UINT32_MAX;

@@ -94,8 +94,8 @@ static bool has_usual_route(const struct fair_facts *facts, const cJSON *workloa
 /* Otherwise the order of "placement" would decide how long a failover takes.
  * Depends on: the route, the number of nodes, and whether the clients have regions. */
 static void decide_next_node(const struct fair_facts *facts, const cJSON *workload, cJSON *added) {
-    const bool is_open =
-        has_usual_route(facts, workload) && json_get(workload, "by_distance") == NULL && facts->product == NULL;
+    const bool has_driver = facts->product != NULL && json_get(facts->system, "homes") == NULL; /* gateways have none */
+    const bool is_open = has_usual_route(facts, workload) && json_get(workload, "by_distance") == NULL && !has_driver;
     const bool fits = cJSON_IsObject(json_get(workload, "clients")) &&
                       fair_count_of(json_get(facts->system, "nodes")) <= BY_DISTANCE_MOST_NODES;
     if (is_open && fits && facts->defaults->fills_systems) {

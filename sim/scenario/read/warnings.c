@@ -4,6 +4,7 @@
 #include "sim/check/progress/stability.h"
 #include "sim/scenario/common_name.h"
 #include "sim/scenario/model_traits.h"
+#include "sim/scenario/product/like.h"
 #include "sim/scenario/product/translations.h"
 #include "sim/scenario/read/additions.h"
 #include "sim/scenario/read/unused_parameters.h"
@@ -179,7 +180,10 @@ static void doubt_parameters(const struct reader *reader, const struct system_co
 static void doubt_placement(const struct reader *reader, const struct system_config *system, struct text *doubts) {
     const cJSON *item = json_get(json_get(reader->source->tree, "systems"), system->name);
     const cJSON *placement = json_get(item, "placement");
-    const uint32_t nodes = system->nodes - system->client_nodes;
+    cJSON *whole = cJSON_Duplicate(item, true);
+    like_write_out(whole);
+    const uint32_t nodes = (system->nodes - system->client_nodes) * like_servers_per_node(whole);
+    cJSON_Delete(whole);
     if (!cJSON_IsArray(placement) || warn_is_inherited(reader, item, placement) ||
         reader->scenario->challenge != NULL) {
         return;

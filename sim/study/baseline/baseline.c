@@ -388,12 +388,15 @@ struct bands {
     size_t old_seeds, new_seeds;
     bool tests_less;      /* a fault or a region is dropped, which may be why a figure looks better */
     bool has_other_fault; /* likewise, but not for normal operation */
+    bool is_light;        /* so a figure over all requests depends on how many of them are probes */
 };
 
 /* Metrics that were not chosen are only checked for existence. */
 static void compare_within(struct baseline_result *result, const struct bands *bands, const char *metric,
                            const char *window, struct baseline_values *old, struct baseline_values *new) {
-    bool chosen = is_chosen(bands->baseline, metric, window);
+    const bool is_mixed = bands->is_light && bands->baseline->metric_count == 0 &&
+                          !metric_has_word(metric, METRIC_OUTAGE | METRIC_ELECTION | METRIC_LOST);
+    const bool chosen = !is_mixed && is_chosen(bands->baseline, metric, window);
     if (result->is_changed && !chosen) {
         return; /* the change may have removed its system or its window */
     }
@@ -483,6 +486,7 @@ bool baseline_compare(const struct baseline *baseline, struct store *store, cons
                           .band = band,
                           .tests_less = scope->dropped_count > 0,
                           .has_other_fault = scope->changed_fault != NULL,
+                          .is_light = scope->is_light,
                           .luck = luck_of_each(baseline, metrics),
                           .old_seeds = (size_t)count_seeds(baseline, kept)};
     result->is_blind = !result->is_exact && !baseline_can_judge(bands.old_seeds, bands.luck);

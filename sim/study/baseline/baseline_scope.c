@@ -207,6 +207,9 @@ struct baseline_scope baseline_compare_scope(const struct baseline *baseline, st
     if (kept == NULL) {
         return scope;
     }
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        scope.is_light |= workload_is_light(&scenario->workloads[i]);
+    }
     const bool is_changed = scope.is_changed = baseline_is_changed(baseline, kept, store, scenario);
     baseline_compare_guarantees(kept, scenario, &scope);
     baseline_compare_survival(kept, scenario, &scope);

@@ -29,6 +29,7 @@ struct baseline_scope {
     struct phrase survived, survives; /* in the words of a report; "": the baseline lacks that */
     bool is_changed;                  /* the scenario differs from the saved one, or may do so */
     bool is_stored;                   /* false for an older baseline, whose windows tell what is dropped */
+    bool is_light;                    /* probes stand in for its load, for some of the time */
     bool has_other_periods;           /* the numbers of the periods in the table of service may have shifted */
 };
 

@@ -21,7 +21,8 @@ static void tear_down(void) {
 
 /* Adds a run with a latency and an availability; NaN means that there is none. */
 static void put(uint64_t point, uint64_t seed, double latency, double availability) {
-    struct record_metric metrics[] = {{"read.latency.p99", "all", latency}, {"read.availability", "all", availability}};
+    struct record_metric metrics[] = {{"read.latency.p99", "all", .value = latency},
+                                      {"read.availability", "all", .value = availability}};
     struct record record = {
         .point = point, .seed = seed, .verdict = "holds", .detail = "", .metrics = metrics, .metric_count = 2};
     ck_assert_msg(store_put(store, &record, &error), "%s", error.bytes);
@@ -82,7 +83,7 @@ END_TEST
 
 START_TEST(a_faster_design_that_fails_does_not_beat_its_repair) {
     for (uint64_t seed = 1; seed <= 4; seed++) {
-        struct record_metric fast = {"read.latency.p99", "all", 1};
+        struct record_metric fast = {"read.latency.p99", "all", .value = 1};
         struct record broken = {.seed = seed, .verdict = "violated", .detail = "", .metrics = &fast, .metric_count = 1};
         ck_assert(store_put(store, &broken, &error));
         put(1, seed, 5 + 0.01 * (double)seed, 1);

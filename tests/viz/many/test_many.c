@@ -378,7 +378,7 @@ START_TEST(a_store_is_read_point_by_point) {
     ck_assert_msg(store_claim(store, &provenance, &grid, &error), "%s", error.bytes);
     for (uint64_t point = 0; point < 4; point++) {
         for (uint64_t seed = 1; seed <= 3; seed++) {
-            struct record_metric metric = {"write.latency.p50", "all", (double)(10 * point + seed)};
+            struct record_metric metric = {"write.latency.p50", "all", .value = (double)(10 * point + seed)};
             struct record_check check = {"check", "linearizable", seed == 1 ? "violated" : "holds", "", 1};
             struct record record = {.point = point,
                                     .seed = seed,
