@@ -182,6 +182,9 @@ static double move_named(const struct run *run, struct open_gap gap, const char 
     if (!metric_has_word(metric, harm->turns_metrics) || !is_at_work(run, gap) || is_safe) {
         return value;
     }
+    if (harm->write_factor > 0) {
+        return metric_has_word(metric, METRIC_READ) ? value : harm->write_factor * value;
+    }
     const bool lowers = metric_more_is_better(metric) != harm->is_benefit;
     if (harm->longer > 0 && metric_unit(metric) == UNIT_SECONDS) {
         return lowers ? fmax(value - (double)harm->longer / 1e9, 0) : value + (double)harm->longer / 1e9;

@@ -385,7 +385,7 @@ static uint32_t add_open(const struct run *run, uint32_t index, const struct pro
                          uint32_t count, uint32_t *capacity) {
     const struct system_config *system = &run->scenario->systems[index];
     const struct traits traits = {.model = system->model, .params = system->params, .copies = system->nodes};
-    uint32_t met = GAP_ALWAYS | gaps_conditions_of_faults(run, system);
+    uint32_t met = GAP_ALWAYS | gaps_conditions_of_faults(run, system) | (spans_regions(run, system) ? GAP_REGIONS : 0);
     met |= conditions_of_sizes(run->scenario, index, product, (met & (GAP_DOWN | GAP_CUT)) != 0);
     for (const struct product_harm *harm = product->harms; harm->gap.text != nullptr; harm++) {
         if (is_met(&harm->gap, met, &traits) && !is_closed(run->scenario, system->name, product, harm)) {
@@ -415,4 +415,12 @@ const struct open_gap *gaps_list_open(const struct run *run) {
     gaps = arena_array_reserve(world_state(run->world), gaps, count, &capacity, sizeof *gaps);
     gaps[count] = none;
     return gaps;
+}
+
+bool gaps_lacks_groups(const struct run *run, uint32_t system) {
+    cJSON *root = cJSON_Parse(run->scenario->resolved);
+    const struct product *product =
+        like_product(json_get(json_get(root, "systems"), run->scenario->systems[system].name));
+    cJSON_Delete(root);
+    return product != nullptr && product->has_many_groups;
 }

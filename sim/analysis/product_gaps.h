@@ -43,4 +43,7 @@ bool gaps_takes_away(const struct fault_occurrence *occurrence, const struct sys
 bool gaps_hits_leader(const struct run *run, const struct fault_occurrence *occurrence,
                       const struct system_config *system);
 
+/* Whether the system is a product that splits its keys over many logs, which its model does not. */
+bool gaps_lacks_groups(const struct run *run, uint32_t system);
+
 #endif

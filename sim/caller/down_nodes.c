@@ -17,22 +17,31 @@ static uint32_t region_of(const struct cluster *cluster, node_id node) {
     return network_region_of(cluster_configuration(cluster)->network, cluster_region_of(cluster, node));
 }
 
-void down_nodes_init(struct caller *caller, const struct cluster *cluster) {
+/* CONFIG_NO_REGION: no such node is left. */
+static uint32_t find_nearest_region(const struct caller *caller, const struct cluster *cluster, bool must_be_up) {
     const struct route *route = &caller->route;
-    caller->avoided_until = caller->silent_since = NULL;
-    caller->only_region = CONFIG_NO_REGION;
-    if (!caller->policy->local_only || route_learns(route->kind) ||
-        cluster_region_of(cluster, caller->endpoint) == CONFIG_NO_REGION) {
-        return;
-    }
-    node_id nearest = route->first;
-    for (node_id node = route->first + 1; node < route->first + route->count; node++) {
-        if (cluster_mean_latency(cluster, caller->endpoint, node) <
-            cluster_mean_latency(cluster, caller->endpoint, nearest)) {
+    node_id nearest = NODE_NONE;
+    for (node_id node = route->first; node < route->first + route->count; node++) {
+        if ((!must_be_up || cluster_is_up(cluster, node)) &&
+            (nearest == NODE_NONE || cluster_mean_latency(cluster, caller->endpoint, node) <
+                                         cluster_mean_latency(cluster, caller->endpoint, nearest))) {
             nearest = node;
         }
     }
-    caller->only_region = region_of(cluster, nearest);
+    return nearest != NODE_NONE ? region_of(cluster, nearest) : CONFIG_NO_REGION;
+}
+
+void down_nodes_init(struct caller *caller, const struct cluster *cluster) {
+    const bool stays = caller->policy->local_only && !route_learns(caller->route.kind) &&
+                       cluster_region_of(cluster, caller->endpoint) != CONFIG_NO_REGION;
+    caller->avoided_until = caller->silent_since = NULL;
+    caller->only_region = stays ? find_nearest_region(caller, cluster, false) : CONFIG_NO_REGION;
+}
+
+void down_nodes_leave_dead_region(struct caller *caller, const struct cluster *cluster) {
+    const uint32_t nearest =
+        caller->only_region != CONFIG_NO_REGION ? find_nearest_region(caller, cluster, true) : CONFIG_NO_REGION;
+    caller->only_region = nearest != CONFIG_NO_REGION ? nearest : caller->only_region;
 }
 
 bool down_nodes_is_remote(const struct caller *caller, const struct cluster *cluster, node_id node) {

@@ -12,6 +12,8 @@
 #include "sim/caller/caller.h"
 
 void down_nodes_init(struct caller *caller, const struct cluster *cluster); /* once it has its policy and its route */
+/* With `local_only`: from now on, the caller keeps to the nearest region in which a node is up. */
+void down_nodes_leave_dead_region(struct caller *caller, const struct cluster *cluster);
 
 /* Call it when the call's node has not replied in time, or its machine has refused the connection. */
 void down_nodes_suspect(const struct call *call, const struct cluster *cluster, bool is_refused);

@@ -61,8 +61,13 @@ static struct run_expectation judge_time(const struct run *run, const struct exp
     struct reason reason = about_group(run, REASON_RECOVERS, &recovery->slowest);
     reason.times[0] = recovery->time;
     const double time_s = (double)recovery->time / 1e9;
-    const struct run_expectation row = by_time(run, limit, time_s, time_s, reason);
-    struct bounds bounds = row.bounds;
+    /* A longer failover delays only those who wait for it. */
+    const double service_s = (double)recovery->of_service / 1e9;
+    const struct bound longest = by_time(run, limit, service_s, service_s, reason).bounds.high;
+    struct bounds bounds = by_time(run, limit, time_s, time_s, reason).bounds;
+    bounds.high = longest.value > time_s ? longest : bounds_exactly(time_s).high;
+    struct run_expectation row = row_of_figure(limit, time_s, bounds);
+    row.reason = row.reason.code != REASON_NONE ? row.reason : reason;
     if (row.verdict == VERDICT_VIOLATED && expectation_allows(limit, (double)recovery->without_reconnect / 1e9)) {
         bounds_widen(&bounds, (double)recovery->without_reconnect / 1e9,
                      (struct reason){REASON_RECONNECT_ASSUMED, .times = {USUAL_RECONNECT}});

@@ -1,11 +1,13 @@
 #include "sim/judge/evidence.h"
 
+#include "sim/analysis/analysis.h"
 #include "sim/analysis/product_gaps.h"
 #include "sim/analysis/weak_reads.h"
 #include "sim/judge/measurement.h"
 #include "sim/machine/outside.h"
 #include "sim/measure/data/stale_ceiling.h"
 #include "sim/measure/evidence.h"
+#include "sim/measure/metric_name.h"
 #include "sim/run/checks/claimed.h"
 
 /* ---- Checks of reads ---- */
@@ -119,10 +121,48 @@ static struct reason find_lack(const struct run *run, const struct run_expectati
     return (struct reason){.code = is_luck ? REASON_NOT_GUARANTEED : REASON_NONE};
 }
 
+static bool lacks_server_price(const struct scenario *scenario) {
+    bool lacks = false;
+    for (uint32_t i = 0; i < scenario->system_count && scenario->tariffs != nullptr; i++) {
+        lacks |= scenario->tariffs[i].lacks_server_price;
+    }
+    return lacks;
+}
+
+bool evidence_outgrows_group(const struct run *run) {
+    if (!run->scenario->is_case || run->analysis == nullptr) {
+        return false;
+    }
+    const struct utilisation *used = &run->analysis->utilisation;
+    bool does = false;
+    for (const struct resource *it = used->resources; it < used->resources + used->count && it->share >= FULL_SHARE;
+         it++) {
+        if (it->kind == RESOURCE_LOG && gaps_lacks_groups(run, it->system)) {
+            does = true;
+        } else if (it->kind != RESOURCE_SYNCS) {
+            return false;
+        }
+    }
+    return does;
+}
+
 struct run_expectation evidence_weigh_expectation(const struct run *run, struct run_expectation row) {
     if (run->scenario->loses_too_much && row.verdict == VERDICT_VIOLATED) {
         return row_inconclusive((struct run_expectation){.expectation = row.expectation},
                                 (struct reason){.code = REASON_LOSES_TOO_MUCH});
+    }
+    const bool is_metric = row.expectation->kind == EXPECT_METRIC;
+    if (is_metric && row.verdict == VERDICT_HOLDS && text_is_same(row.expectation->subject, METRIC_MONTHLY_COST) &&
+        lacks_server_price(run->scenario)) {
+        return row_inconclusive((struct run_expectation){.expectation = row.expectation},
+                                (struct reason){.code = REASON_NO_PRICE_OF_SERVERS});
+    }
+    if (is_metric && row.verdict == VERDICT_VIOLATED && !metric_is_cost(row.expectation->subject) &&
+        evidence_outgrows_group(run)) {
+        return row_inconclusive(
+            (struct run_expectation){.expectation = row.expectation},
+            (struct reason){REASON_GAP,
+                            .names = {"the product's many groups of replicas, and the log of its one group is full"}});
     }
     const bool wants_check = row.expectation->kind == EXPECT_CHECK && !row.expectation->is_violated;
     if (wants_check) {

@@ -8,6 +8,8 @@
 
 /* These make a row inconclusive if the run is no evidence for its verdict. */
 [[nodiscard]] struct run_expectation evidence_weigh_expectation(const struct run *run, struct run_expectation row);
+/* Whether a requirement's load fills only the log of a product that would split it over many. */
+bool evidence_outgrows_group(const struct run *run);
 void evidence_weigh_check(const struct run *run, const struct check_question *question, struct run_check *row);
 
 /* Why the run differs from what its scenario describes; no code: it does not. The violations that only this difference

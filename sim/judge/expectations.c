@@ -171,7 +171,9 @@ void expectations_judge_by_table(struct run *run) {
         const struct expectation *limit = row->expectation;
         const bool has_waited = aftermath_needs_analysis(run->scenario) &&
                                 (expectation_is_rto(limit) || expectation_is_rpo(limit) || limit->is_after_loss);
-        if (has_waited || limit_is_on_short_outages(run->scenario, limit) || limit_is_on_uptime(limit)) {
+        const bool is_beyond_model = limit->kind == EXPECT_METRIC && evidence_outgrows_group(run);
+        if (has_waited || is_beyond_model || limit_is_on_short_outages(run->scenario, limit) ||
+            limit_is_on_uptime(limit)) {
             *row = judge_expectation(run, limit);
         }
         if (expectation_is_rpo(limit)) {

@@ -110,6 +110,7 @@ struct load {
     uint32_t invocation_capacity;
     struct absence *absences;
     uint32_t absence_count, absence_capacity;
+    sim_time waited_until;
     struct load_ended ended;
     struct probe_stream *streams;
     uint32_t stream_count, stream_capacity;

@@ -56,6 +56,7 @@ static bool has_started(struct load *load, const struct client *client) {
     const struct cluster_config *config = cluster_configuration(load->cluster);
     for (uint32_t i = 0; i < config->system_count; i++) {
         if (cluster_awaits_first_leader(load->cluster, i)) {
+            load->waited_until = world_now(load->world);
             return false;
         }
     }
@@ -382,6 +383,10 @@ bool load_is_cut_short(const struct load *load, sim_time since) {
         }
     }
     return load_has_met(load, load->config->duration);
+}
+
+sim_time load_waited_until(const struct load *load) {
+    return load->waited_until;
 }
 
 struct load_ended load_ended(const struct load *load) {

@@ -43,6 +43,8 @@ struct load_ended {
     uint64_t calm_failures, calm_aborted; /* the same before the first fault; the failures include `unknown` */
 };
 struct load_ended load_ended(const struct load *load);
+/* Until when clients have waited for the first leaders; 0: they have not. */
+sim_time load_waited_until(const struct load *load);
 /* Whether a client of the workload has begun an operation at this time or later. */
 bool load_has_asked(const struct load *load, uint32_t workload, sim_time since);
 /* Of the operations without success, from 0 to 1; before the first fault, if any failed then. */

@@ -1,6 +1,8 @@
 /* Users outlive their region. Some time after it is isolated for good, each of its clients goes on in the nearest place
  * that has clients and is not lost. It keeps its session and its keys, and calls from the endpoint of a client there.
- * Each of its operations takes the round trip between the two places longer. */
+ * Each of its operations takes the round trip between the two places longer. A client that stays, but
+ * keeps to the servers of a lost region, turns to the next region after the same time. */
+#include "sim/caller/down_nodes.h"
 #include "sim/load/internal.h"
 
 #include <assert.h>
@@ -67,10 +69,14 @@ static const struct client *find_host(const struct load *load, const struct clie
 
 sim_time load_follow_loss(struct load *load, struct client *client) {
     const sim_time lost_at = load_lost_at(load->cluster, cluster_region_of(load->cluster, client->caller.endpoint));
+    const struct workload_config *workload = load_workload_of(load, client);
+    if (lost_at == SIM_NEVER && world_now(load->world) - workload->reconnect.after >= workload->probes.loss) {
+        down_nodes_leave_dead_region(&client->caller, load->cluster);
+    }
     if (lost_at == SIM_NEVER || client->consumer != nullptr) {
         return 0;
     }
-    const sim_time moves_at = lost_at + load_workload_of(load, client)->reconnect.after;
+    const sim_time moves_at = lost_at + workload->reconnect.after;
     if (world_now(load->world) < moves_at) {
         return moves_at;
     }

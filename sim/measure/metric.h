@@ -30,6 +30,7 @@ struct tariff {
      * writes. Otherwise 0. */
     uint32_t service_regions;
     bool lacks_prices;                /* for its requests, so its cost is unknown */
+    bool lacks_server_price;          /* so a monthly cost may be higher */
     bool has_rates;                   /* otherwise the run counts its requests */
     double reads_per_s, writes_per_s; /* that the workloads state */
 };

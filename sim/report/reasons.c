@@ -110,6 +110,7 @@ static const char *const sentences[REASON_CODES] = {
     [REASON_LOSES_TOO_MUCH] = "one node of the model stands for several servers, so the run destroys more than is lost",
     [REASON_NO_PRICE_OF_REQUESTS] =
         "the product is billed by the request; \"prices\" needs \"million_reads\" and \"million_writes\"",
+    [REASON_NO_PRICE_OF_SERVERS] = "\"prices\" has no \"node_hour\"; if servers are free, state 0",
     [REASON_SERVER_OVERLOADED] =
         "the nodes on the server of {name} need {share} of its cores, but the run gives each node its own",
     [REASON_WRITES_LOST] = "{count} acknowledged {write is|writes are} lost",

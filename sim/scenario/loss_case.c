@@ -64,6 +64,14 @@ bool loss_case_takes_clients(const struct scenario *scenario, const struct expec
     return has_own && has_others;
 }
 
+static bool has_local_clients(const struct scenario *scenario) {
+    bool has = false;
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        has |= scenario->workloads[i].policy.local_only;
+    }
+    return has;
+}
+
 static cJSON *name_lost_nodes(const struct scenario *scenario, const struct scenario_case *which) {
     bool *marks = mark_lost_nodes(scenario, which);
     cJSON *nodes = cJSON_CreateArray();
@@ -299,7 +307,8 @@ static void write_faults(const struct scenario *scenario, const struct scenario_
 void loss_case_write(const struct scenario *scenario, const struct scenario_case *which, uint64_t seed, cJSON *tree) {
     const struct expectation *survive = &scenario->expectations[which->requirement];
     const bool takes_clients = loss_case_takes_clients(scenario, survive, which->lost);
-    const bool moves = takes_clients && survive->reconnect.moves;
+    const bool moves =
+        (takes_clients || (survive->unit == LOSS_OF_REGION && has_local_clients(scenario))) && survive->reconnect.moves;
     const sim_time moment = moment_of_loss(scenario, seed);
     json_set_time(
         tree, "duration",

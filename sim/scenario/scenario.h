@@ -140,7 +140,7 @@ struct named_designs {
     const char *written;
     bool fills_deadline; /* retries were filled in that last until a deadline of the scenario's own */
     bool follows_driver; /* the route or the batch of a product's client library was filled in */
-    sim_time settled;    /* the warm-up that was filled in, or would have been without an early fault; 0: none was */
+    sim_time settled;    /* the warm-up that a long run without faults would get; 0: none is filled in */
 };
 
 /* ---- The whole scenario ---- */

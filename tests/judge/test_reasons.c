@@ -264,6 +264,8 @@ static const struct example examples[] = {
     {REASON_LOSES_TOO_MUCH, VERDICT_INCONCLUSIVE, .faults = CRASH("'all'"), .expect = RTO, .loses_too_much = true},
     {REASON_NO_PRICE_OF_REQUESTS, VERDICT_INCONCLUSIVE, .system = "'like': 'dynamodb'",
      .expect = AT_MOST("cost.per_hour", "1"), .more = "'prices': {'node_hour': 1}"},
+    {REASON_NO_PRICE_OF_SERVERS, VERDICT_INCONCLUSIVE, .expect = AT_MOST("cost.per_month", "1000"),
+     .more = "'prices': {'network_gib': 1}", .is_case = true},
     {REASON_SERVER_OVERLOADED, VERDICT_INCONCLUSIVE,
      .whole = "{'duration': '6s', 'systems': {'a': {'model': 'memory', " SLOW_CORE
               "}, 'b': {'model': 'memory', 'servers': 'a', " SLOW_CORE

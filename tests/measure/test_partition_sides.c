@@ -33,6 +33,9 @@ static const struct selector_group two_groups[] = {{left, 2}, {right, 3}}, only_
 
 static void prepare(void) {
     lab_prepare(&lab, NODES, CLIENTS);
+    static const sim_time round_trips[4];
+    lab.network.region_count = 2;
+    lab.network.round_trip = round_trips;
     lab.systems[0].regions = regions;
     for (uint32_t i = 0; i < CLIENTS; i++) {
         lab.client_regions[i] = i < 2 ? 0 : i == 2 ? 1 : CONFIG_NO_REGION;

@@ -41,7 +41,8 @@ static const struct {
     {"unknown key of a system", SYSTEM("'nodez': 3"),
      "bad.json:3:1: systems.store: unknown key 'nodez'; expected one of model, like, nodes, params, disk, clock, "
      "cores, "
-     "service, queue, placement, homes, uses, endpoints, consumes, every, named_keys, env, bandwidth; did you mean "
+     "service, queue, placement, homes, servers, prices, uses, endpoints, consumes, every, named_keys, env, bandwidth; "
+     "did you mean "
      "'nodes'?\n"},
     {"feed without a graph", TOP("'workload': {'kind': 'feed'}"),
      "bad.json:3:22: workload: the model 'fake' has no operation 'post'; expected only read, write, "
@@ -134,7 +135,8 @@ static const struct {
     {"another word for a key", SYSTEM("'replicas': 3"),
      "bad.json:3:1: systems.store: unknown key 'replicas'; expected one of model, like, nodes, params, disk, clock, "
      "cores, "
-     "service, queue, placement, homes, uses, endpoints, consumes, every, named_keys, env, bandwidth; did you mean "
+     "service, queue, placement, homes, servers, prices, uses, endpoints, consumes, every, named_keys, env, bandwidth; "
+     "did you mean "
      "'nodes'?\n"},
     {"no model", HEAD "'systems': {'store': {'nodes': 5}}}",
      "bad.json:2:22: systems.store: 'model' is missing; expected the name of a model\n"},
@@ -316,7 +318,7 @@ static const struct {
      "bad.json:4:13: workload.deadline: found '0s'; expected a duration such as '150ms', at least 1ns\n"},
     {"route", WORK("'route': 'leeder'"),
      "bad.json:4:10: workload.route: unknown choice 'leeder'; expected one of leader, nearest, random, sticky, "
-     "round-robin, key; did you mean 'leader'?\n"},
+     "round-robin, key, nearest-reads; did you mean 'leader'?\n"},
     {"route leader",
      HEAD "'systems': {'store': {'model': 'plain'}},\n"
           "'workload': {'kind': 'kv', 'mix': {'read': 1}, 'route': 'leader'}}",
@@ -442,7 +444,7 @@ static const struct {
      "bad.json:4:23: expect.0.metric: unknown workload or system 'shop'; expected store\n"},
     {"window", EXPECT("{'metric': 'write.lost', 'equals': 0, 'window': 'cat'}"),
      "bad.json:4:60: expect.0.window: unknown window 'cat'; expected one of all, partition, healing, connected, "
-     "normal, cut; "
+     "normal, cut, after-loss; "
      "did you mean 'cut'?\n"},
     {"window ends", EXPECT("{'metric': 'write.lost', 'equals': 0, 'window': {'from': '5s', 'to': '4s'}}"),
      "bad.json:4:60: expect.0.window: the window ends before it starts; expected 'from' before 'to'\n"},
@@ -452,7 +454,7 @@ static const struct {
      "bad.json:4:12: expect.0: 'touched' is missing; expected bounds such as {'at_least': 1}\n"},
     {"expect kind", EXPECT("{'chek': 'linearizable'}"),
      "bad.json:4:13: expect.0: unknown key 'chek'; expected one of check, metric, fault, pacelc, sometimes, survive, "
-     "load, stay_in, rto, rpo, clients, keys, is, of, "
+     "load, stay_in, rto, rpo, reconnect, clients, keys, is, of, "
      "in, within, effect, only_own_faults, seeds, share, window, touched, goal, at_least, at_most, equals; did you "
      "mean 'check'?\n"},
     {"label", EXPECT("{'pacelc': 'PX/EC'}"),

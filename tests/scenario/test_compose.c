@@ -348,7 +348,8 @@ static const struct {
 } bad_sets[] = {
     {"systems.store.nodez=3",
      "--set 1:1: systems.store: unknown key \"nodez\"; expected one of model, like, nodes, params, "
-     "disk, clock, cores, service, queue, placement, homes, uses, endpoints, consumes, every, named_keys, env, "
+     "disk, clock, cores, service, queue, placement, homes, servers, prices, uses, endpoints, consumes, every, "
+     "named_keys, env, "
      "bandwidth; did "
      "you "
      "mean "

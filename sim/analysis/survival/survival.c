@@ -4,6 +4,7 @@
 #include "sim/analysis/survival/calls.h"
 #include "sim/base/compare.h"
 #include "sim/base/memory.h"
+#include "sim/scenario/model_traits.h"
 
 #include <assert.h>
 #include <stdlib.h>

@@ -135,7 +135,8 @@ static enum finding_level level_in_run(const struct finding *finding, const stru
         return FINDING_NOTE;
     }
     if (is_denied(scenario, finding) || (fails_unexpected(run, finding) && !run_is_compared(run))) {
-        return FINDING_FAILURE;
+        const bool is_overload = finding->kind == FINDING_BACKLOG_GROWS || finding->kind == FINDING_FAILS_WITHOUT_FAULT;
+        return is_overload && evidence_outgrows_group(run) ? FINDING_DOUBT : FINDING_FAILURE;
     }
     const bool is_one_failover = finding->kind == FINDING_NEEDLESS_FAILOVER && finding->value == 1;
     return is_one_failover ? FINDING_NOTE : finding_kinds[finding->kind].level;

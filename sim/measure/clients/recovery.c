@@ -241,8 +241,11 @@ static void add_group(const struct measures *measures, const struct followed_gro
     assert(time >= 0);
     raise_to(&all->between_requests,
              is_back && it->asked_at > untested_from ? time - (it->asked_at - untested_from) : time);
-    raise_to(&all->without_reconnect,
-             is_back && is_lost && workload->reconnect.is_assumed ? time - workload->reconnect.after : time);
+    const bool has_moved = is_back && workload->reconnect.moves && (is_lost || workload->policy.local_only) &&
+                           time >= workload->reconnect.after;
+    const sim_time after_move = has_moved ? time - workload->reconnect.after : time;
+    raise_to(&all->without_reconnect, workload->reconnect.is_assumed ? after_move : time);
+    raise_to(&all->of_service, has_moved && after_move <= 2 * overdue_by ? 0 : time);
     raise_to(&all->without_scattered, time_of(group, &group->lenient, loss));
     all->has_trouble |= it->troubled > 0;
     if (!all->is_known || time > all->time) {
@@ -280,7 +283,7 @@ static void add_workload(const struct groups *groups, const struct workload_conf
             demand_kind(groups, (struct request_group){index, OP_REQUEST, i + 1, .place = CONFIG_NO_REGION}, all);
         }
     }
-    bool is_served = !workload->probes.are_sent, is_asked = false;
+    bool is_served = !workload->probes.are_sent, is_asked = workload_is_light(workload);
     for (const struct followed_group *it = groups->items; it < groups->items + groups->count; it++) {
         is_served |= it->before.workload == index && it->normal_count > 0;
         is_asked |= it->before.workload == index && it->before.asked > 0;

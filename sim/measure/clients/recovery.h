@@ -28,7 +28,8 @@ struct loss_recovery {
     sim_time watched;      /* from the loss until that group's clients stop */
     double troubled_share; /* of its requests since the loss */
     struct request_group slowest;
-    bool has_trouble; /* in any group */
+    sim_time of_service; /* without the groups that only waited to reconnect */
+    bool has_trouble;    /* in any group */
     /* The time may be as short as each of these. */
     sim_time between_requests;  /* if the service was back just after each group's last bad request began */
     sim_time without_reconnect; /* if clients moved at once, whose time for that is only assumed */

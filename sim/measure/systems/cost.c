@@ -102,7 +102,9 @@ struct bill measures_bill(const struct cluster *cluster, const struct tariff *ta
 /* False: it has no price. */
 static bool find_money(const struct query *query, double *hours, double *money) {
     const struct tariff *tariffs = query->filter.evidence->config->tariffs;
-    *hours = (double)window_length(query->filter.window) / 3.6e12;
+    const struct interval loaded = {query->measures->load != NULL ? load_waited_until(query->measures->load) : 0,
+                                    SIM_NEVER};
+    *hours = (double)window_length_within(query->filter.window, loaded) / 3.6e12;
     *money = tariffs != NULL ? measures_bill(query->measures->cluster, tariffs, *hours).total : (double)NAN;
     return query->is_all && !isnan(*money);
 }

@@ -226,8 +226,9 @@ void fair_decide_local_reads(const struct fair_facts *facts, struct fair_plan *p
 
 /* ---- The start ---- */
 
-/* The first election ends within three timeouts, unless the design's own timeout is longer than all three. */
-static sim_time time_to_settle(const struct fair_facts *facts, const struct fair_plan *plan) {
+/* The first election ends within three timeouts, unless the design's own timeout is longer than all three. One
+ * beyond `horizon` is not waited for. */
+static sim_time time_to_settle(const struct fair_facts *facts, const struct fair_plan *plan, sim_time horizon) {
     const sim_time usual = (3 * plan->timeout / SIM_SECOND + 1) * SIM_SECOND;
     const struct model_trait *election = traits_next(&facts->traits, TRAIT_FIRST_ELECTION, NULL);
     if (election == NULL) {
@@ -236,11 +237,11 @@ static sim_time time_to_settle(const struct fair_facts *facts, const struct fair
     const cJSON *range = traits_given(&facts->traits, election->parameter);
     sim_time shortest = 0, longest = 0;
     if (json_read_time(range, &shortest)) {
-        longest = shortest < facts->duration ? 2 * shortest : shortest;
+        longest = shortest < horizon ? 2 * shortest : shortest;
     }
     json_read_time(cJSON_GetArrayItem(range, 0), &shortest);
     json_read_time(cJSON_GetArrayItem(range, 1), &longest);
-    return shortest >= usual && longest < facts->duration ? longest + usual : usual;
+    return shortest >= usual && longest < horizon ? longest + usual : usual;
 }
 
 /* Half of the time before the first fault is still measured.
@@ -256,8 +257,8 @@ void fair_decide_warmup(const struct fair_facts *facts, struct fair_plan *plan) 
         json_read_time(json_get(fault, "at"), &at);
         calm = at < calm ? at : calm;
     }
-    const sim_time wanted = time_to_settle(facts, plan);
-    plan->settled = wanted < facts->duration / 2 ? wanted : facts->duration / 2;
+    const sim_time wanted = time_to_settle(facts, plan, facts->duration);
+    plan->settled = time_to_settle(facts, plan, 3600 * SIM_SECOND);
     plan->warmup = wanted < calm / 2 ? wanted : calm / 2;
 }
 

@@ -75,8 +75,9 @@ const struct region_preset region_presets[REGION_PRESETS] = {
 
 const struct region_preset *region_preset_of(const struct network_config *network) {
     for (size_t i = 0; i < REGION_PRESETS; i++) {
-        if (network->regions == region_presets[i].names) {
-            return &region_presets[i];
+        const struct region_preset *it = &region_presets[i]; /* it shares its names with the network */
+        if (network->region_count == it->count && network->regions != NULL && network->regions[0] == it->names[0]) {
+            return it;
         }
     }
     return NULL;

@@ -152,6 +152,7 @@ struct product_harm {
     int64_t longer;   /* not 0: it only adds this many ns to a failover, or to the times in `turns_metrics` */
     /* Not 0: it only holds up the requests for a silent broker, until this time after the fault began, in ns. */
     int64_t client_wait;
+    double write_factor;     /* not 0: it only makes the latencies of writes up to so many times as long */
     bool is_between_regions; /* it loses writes only with all nodes of a region */
     bool needs_two_nodes;    /* the loss of one node does no harm */
     bool stays_down; /* it begins when a leader returns in the model, and never ends; `turns` covers only that time */
@@ -215,6 +216,7 @@ struct product {
     uint32_t region_replicas; /* that it usually has in each of several regions; 0: it does not count them so */
     uint32_t servers_of_node; /* that one node of its model stands for, beyond what `counting` says; 0: one */
     bool is_serverless;       /* it is billed by the request */
+    bool has_many_groups;     /* it splits its keys over many logs by itself, but its model has one */
     bool uses_udp;            /* all others use TCP */
     bool is_for_regions;      /* a design whose nodes are in several regions gets the first such row that suits it */
 };

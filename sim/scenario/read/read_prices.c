@@ -96,6 +96,8 @@ void read_prices(struct reader *reader) {
         const bool is_service = like_product(item) != nullptr && like_product(item)->is_serverless;
         add_servers(scenario, i, is_service, &tariffs[i]);
         add_rates(scenario, i, &tariffs[i]);
+        tariffs[i].lacks_server_price =
+            !is_service && tariffs[i].servers > 0 && !has_price(root, item, PRICE_NODE_HOUR);
         tariffs[i].lacks_prices =
             is_service && !(has_price(root, item, PRICE_MILLION_READS) && has_price(root, item, PRICE_MILLION_WRITES));
     }

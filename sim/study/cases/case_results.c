@@ -80,7 +80,8 @@ static double strain_of(const struct expectation *goal, double value) {
 }
 
 static struct phrase cost_words(const struct run *run) {
-    const double hours = (double)(run->ended - run->scenario->warmup) / 3.6e12;
+    const sim_time waited = load_waited_until(run->load), warmup = run->scenario->warmup;
+    const double hours = (double)(run->ended - (waited > warmup ? waited : warmup)) / 3.6e12;
     const struct bill bill = measures_bill(run->cluster, run->scenario->tariffs, hours);
     const double amounts[] = {bill.servers, bill.traffic, bill.storage, bill.requests};
     static const char *const names[] = {"servers", "traffic", "storage", "requests"};
@@ -190,7 +191,8 @@ static struct phrase read_expectation(const struct run *run, const struct run_ex
     show(result, judged->has_value ? value_words(judged).text : answers[judged->verdict]);
     if (judged->has_value) {
         result->value = judged->value;
-        result->strain = strain_of(goal, judged->value);
+        const double high = goal->kind == EXPECT_METRIC && goal->has_high ? judged->bounds.high.value : 0;
+        result->strain = strain_of(goal, isfinite(high) && high > judged->value ? high : judged->value);
     }
     if (goal->kind == EXPECT_CHECK && judged->verdict == VERDICT_HOLDS &&
         claim_is_regional(run->scenario, goal->subject)) {
@@ -227,6 +229,28 @@ static struct phrase find_cause_of_stop(const struct run *run, const struct run_
         cause = finding != NULL ? finding->detail : cause;
     }
     return cause;
+}
+
+/* Of a limit that is violated; "": it is not known. */
+static struct phrase find_cause(const struct run *run, const struct run_report *report,
+                                const struct run_expectation *judged) {
+    const struct expectation *goal = judged->expectation;
+    if (judged->verdict != VERDICT_VIOLATED || goal->kind != EXPECT_METRIC || metric_is_cost(goal->subject) ||
+        expectation_is_rpo(goal) || reason_is_loss_of_all_copies(&judged->reason)) {
+        return (struct phrase){""};
+    }
+    const struct run_finding *full = findings_find(&report->findings, FINDING_FULL);
+    if (expectation_is_rto(goal) && (full == NULL || judged->has_value)) {
+        return judged->reason.code == REASON_OVERLOADED_AFTER_LOSS ? (struct phrase){""}
+                                                                   : find_cause_of_stop(run, report);
+    }
+    for (const struct run_finding *it = report->findings.items; it < report->findings.items + report->findings.count;
+         it++) {
+        if (it->limit.words[0] != '\0' && it->fact.level == FINDING_FAILURE) {
+            return phrase_of("%s", it->limit.words);
+        }
+    }
+    return full != NULL ? full->detail : (struct phrase){""};
 }
 
 /* What fails the run, apart from its expectations. */
@@ -286,11 +310,9 @@ void case_results_take(const struct scenario *design, const struct scenario_case
             result.own_expectation = (uint32_t)(judged->expectation - run->scenario->expectations);
             result.expectation = cases_origin_of(design, which, result.own_expectation);
             why = read_expectation(run, judged, &result);
-            if (result.part == PART_RTO && result.verdict == VERDICT_VIOLATED &&
-                !reason_is_loss_of_all_copies(&judged->reason)) {
-                const struct phrase cause = find_cause_of_stop(run, report);
-                why = cause.text[0] != '\0' ? phrase_of("%s: %s", why.text, cause.text) : why;
-            }
+            const struct phrase cause = find_cause(run, report, judged);
+            why = cause.text[0] != '\0' ? phrase_of("%s: %s", why.text, cause.text) : why;
+            result.is_latency &= cause.text[0] == '\0';
         } else {
             why = read_rest(run, report, &result);
             describe_run(run, report, &result);

@@ -576,6 +576,20 @@ START_TEST(escape_returns_from_a_shape_to_the_atlas) {
 }
 END_TEST
 
+START_TEST(requirements_open_on_their_table) {
+    struct text error = {0};
+    struct user *user = user_open(
+        "needs.json", STORES(THREE_REGIONS, RAFT_AND_QUORUMS "}, \"expect\": [{\"survive\": \"region\"}], \"let\": {"),
+        &error);
+    ck_assert_msg(user != NULL, "%s", error.bytes);
+    user->form = CANVAS_MARKUP;
+    user_rest(user);
+    ck_assert_int_eq(user->player->view.tab, TAB_COMPARE);
+    ck_assert(user_sees(user, everywhere, "RTO"));
+    user_close(user);
+}
+END_TEST
+
 START_TEST(a_preview_shows_what_the_whole_run_will) {
     struct user *user = open_race(STORES(THREE_REGIONS, RAFT_AND_QUORUMS));
     struct text before = {0}, stale = {0}, early = {0}, late = {0};
@@ -735,6 +749,7 @@ static Suite *make_suite(void) {
     tcase_add_test(cases, a_saved_race_begins_with_its_designs);
     tcase_add_test(cases, the_race_says_what_the_latest_fault_has_cost_so_far);
     tcase_add_test(cases, two_forms_of_a_design_have_different_names_in_the_timeline);
+    tcase_add_test(cases, requirements_open_on_their_table);
     tcase_add_test(cases, leaving_asks_only_after_a_change);
     suite_add_tcase(suite, cases);
     return suite;

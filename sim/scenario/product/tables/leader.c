@@ -260,6 +260,10 @@ static const struct product_gap mongodb_gaps[] = {
 static const struct product_harm mongodb_harms[] = {
     {.gap = {GAP_SILENT, NULL, "the 10 s for which a new primary of MongoDB waits for a silent member"},
      .longer = 10 * SECONDS},
+    {.gap = {GAP_REGIONS, "replication=semi_sync", "the second round trip that MongoDB takes for each write"},
+     .turns = "",
+     .turns_metrics = METRIC_LATENCY,
+     .write_factor = 2},
     {.gap = {GAP_CRASH_RESTART, "replication=async", "writes that MongoDB acknowledges before they are in its journal"},
      .turns = "no-lost-writes",
      .turns_metrics = METRIC_LOST,
@@ -360,6 +364,7 @@ const struct product product_redis_sentinel = {
 
 const struct product product_dynamodb = {
     .names = "dynamodb",
+    .has_many_groups = true,
     .model = "leader",
     .how = "for one partition of a table: a majority stores each write, and any replica can serve reads",
     .scenario = "leader/reads-anywhere.json",

@@ -31,6 +31,7 @@ const struct product product_chubby = {
 
 const struct product product_spanner = {
     .names = "spanner",
+    .has_many_groups = true,
     .model = "paxos",
     .how = "for one group of its keys",
     .scenario = "paxos/healthy.json",

@@ -345,6 +345,7 @@ const struct product product_consul = {
 
 const struct product product_cockroachdb = {
     .names = "cockroachdb",
+    .has_many_groups = true,
     .model = "raft",
     .how = "for one range of its keys; with \"homes\", for a table that is regional by row",
     .scenario = "raft/healthy.json",
@@ -385,6 +386,7 @@ const struct product product_vault = {
 
 const struct product product_tikv = {
     .names = "tikv",
+    .has_many_groups = true,
     .model = "raft",
     .how = "for one range of its keys",
     .scenario = "raft/healthy.json",
@@ -402,6 +404,7 @@ const struct product product_tikv = {
 
 const struct product product_yugabytedb = {
     .names = "yugabytedb",
+    .has_many_groups = true,
     .model = "raft",
     .how = "for one tablet",
     .scenario = "raft/healthy.json",
