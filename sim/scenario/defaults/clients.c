@@ -59,7 +59,9 @@ static bool read_delivery_timeout(const struct fair_facts *facts, sim_time *time
 static void decide_avoiding(const struct fair_facts *facts, const cJSON *workload, cJSON *added, struct text *own) {
     const struct product_driver *driver = facts->product != NULL ? facts->product->driver : NULL;
     const bool has_regions = cJSON_IsObject(json_get(workload, "clients"));
-    const sim_time avoid_down = facts->defaults->avoid_down;
+    /* Otherwise the clients of homes would spend all attempts on the gateways of a lost region. */
+    const bool must_avoid = facts->defaults->avoid_down == 0 && json_get(facts->system, "homes") != NULL;
+    const sim_time avoid_down = must_avoid ? SIM_SECOND : facts->defaults->avoid_down;
     if (avoid_down == 0) {
         return;
     }

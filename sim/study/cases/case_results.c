@@ -4,6 +4,7 @@
 #include "sim/analysis/faults.h"
 #include "sim/analysis/requests.h"
 #include "sim/base/memory.h"
+#include "sim/diagnose/limiting_setting.h"
 #include "sim/evaluate/seed_sensitivity.h"
 #include "sim/judge/aftermath.h"
 #include "sim/judge/durability.h"
@@ -344,7 +345,9 @@ uint64_t case_results_run(const struct scenario *design, const struct scenario_c
     /* The healthy case is a loss's control run. */
     const struct evaluation_plan plan = {.control = which->kind == CASE_LOSS ? CONTROL_NEVER : CONTROL_IF_AFFORDABLE};
     struct run *run = evaluate(scenario, &options, &plan);
-    run_report_take(run, NULL, report);
+    const bool lacks_cause = which->kind != CASE_LOSS && result_verdict(run->result) == VERDICT_VIOLATED &&
+                             result_find(run->result, FINDING_FULL) == NULL;
+    run_report_take(run, lacks_cause ? diagnose_limits(run) : NULL, report);
     const uint64_t events = run->events + run->result->further_events;
     case_results_take(design, which, run, report, out);
     run_free(run);

@@ -364,8 +364,8 @@ const struct product product_redis_sentinel = {
 
 const struct product product_dynamodb = {
     .names = "dynamodb",
-    .has_many_groups = true,
     .model = "leader",
+    .has_many_groups = true,
     .how = "for one partition of a table: a majority stores each write, and any replica can serve reads",
     .scenario = "leader/reads-anywhere.json",
     .nodes = 3,

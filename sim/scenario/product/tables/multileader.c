@@ -23,8 +23,8 @@ static const struct product_setting global_table_options[] = {
 
 const struct product product_dynamodb_as_multileader = {
     .names = "dynamodb",
-    .has_many_groups = true,
     .model = "multileader",
+    .has_many_groups = true,
     .how = "for a global table with one node for each region, which also takes conditional writes",
     .scenario = "pacelc/multileader.json",
     .nodes = 3,

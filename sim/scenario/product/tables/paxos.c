@@ -31,8 +31,8 @@ const struct product product_chubby = {
 
 const struct product product_spanner = {
     .names = "spanner",
-    .has_many_groups = true,
     .model = "paxos",
+    .has_many_groups = true,
     .how = "for one group of its keys",
     .scenario = "paxos/healthy.json",
     .nodes = 5,

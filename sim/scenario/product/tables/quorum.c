@@ -285,8 +285,8 @@ static const struct product_driver dynamodb_driver = {.local_only = true, .words
 
 const struct product product_dynamodb_as_quorum = {
     .names = "dynamodb",
-    .has_many_groups = true,
     .model = "quorum",
+    .has_many_groups = true,
     .how = "for a global table with three replicas in each region, which a design over several regions gets",
     .scenario = "pacelc/cassandra.json",
     .nodes = 3,

@@ -345,8 +345,8 @@ const struct product product_consul = {
 
 const struct product product_cockroachdb = {
     .names = "cockroachdb",
-    .has_many_groups = true,
     .model = "raft",
+    .has_many_groups = true,
     .how = "for one range of its keys; with \"homes\", for a table that is regional by row",
     .scenario = "raft/healthy.json",
     .nodes = 3,
@@ -386,8 +386,8 @@ const struct product product_vault = {
 
 const struct product product_tikv = {
     .names = "tikv",
-    .has_many_groups = true,
     .model = "raft",
+    .has_many_groups = true,
     .how = "for one range of its keys",
     .scenario = "raft/healthy.json",
     .nodes = 3,
@@ -404,8 +404,8 @@ const struct product product_tikv = {
 
 const struct product product_yugabytedb = {
     .names = "yugabytedb",
-    .has_many_groups = true,
     .model = "raft",
+    .has_many_groups = true,
     .how = "for one tablet",
     .scenario = "raft/healthy.json",
     .nodes = 3,
