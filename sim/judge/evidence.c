@@ -9,6 +9,7 @@
 #include "sim/measure/evidence.h"
 #include "sim/measure/metric_name.h"
 #include "sim/run/checks/claimed.h"
+#include "sim/scenario/cases.h"
 
 /* ---- Checks of reads ---- */
 

@@ -11,6 +11,16 @@ static struct fair_places regions_of_nodes(const struct network_config *network,
     return fair_regions_of(network, places.regions, nodes > 0 && nodes < places.count ? nodes : places.count);
 }
 
+/* Gateways are where the clients of keys with homes are. */
+static struct fair_places regions_of_homes(const struct network_config *network, const cJSON *root) {
+    const cJSON *load = designs_next_workload(root, NULL);
+    while (load != NULL && json_get(json_get(load, "keys"), "homes") == NULL) {
+        load = designs_next_workload(root, load);
+    }
+    const struct fair_places places = fair_read_places(network, json_get(load, "clients"));
+    return fair_regions_of(network, places.regions, places.count);
+}
+
 /* Depends on: the number of clients, and the places of their target. */
 bool fair_spread_clients(const struct reader *reader, const cJSON *system, const cJSON *planned) {
     bool has_spread = false;
@@ -18,7 +28,9 @@ bool fair_spread_clients(const struct reader *reader, const cJSON *system, const
     const cJSON *root = reader->source->tree;
     for (cJSON *load = designs_next_workload(root, NULL); load != NULL; load = designs_next_workload(root, load)) {
         const cJSON *stated = json_get(load, "clients"), *target = designs_target_of(root, load);
-        const struct fair_places regions = regions_of_nodes(network, target == system ? planned : target);
+        const struct fair_places regions = json_get(target, "homes") != NULL
+                                               ? regions_of_homes(network, root)
+                                               : regions_of_nodes(network, target == system ? planned : target);
         const uint32_t count = stated != NULL ? fair_count_of(stated) : regions.count;
         if (!cJSON_IsObject(load) || regions.count < 2 || count == 0 ||
             (stated != NULL && stated->valuedouble != count)) {
