@@ -61,7 +61,7 @@ static struct run_expectation judge_time(const struct run *run, const struct exp
     struct reason reason = about_group(run, REASON_RECOVERS, &recovery->slowest);
     reason.times[0] = recovery->time;
     const double time_s = (double)recovery->time / 1e9;
-    /* A longer failover delays only those who wait for it. */
+    /* A longer failover delays only the clients that wait for it. */
     const double service_s = (double)recovery->of_service / 1e9;
     const struct bound longest = by_time(run, limit, service_s, service_s, reason).bounds.high;
     struct bounds bounds = by_time(run, limit, time_s, time_s, reason).bounds;

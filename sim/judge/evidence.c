@@ -10,6 +10,7 @@
 #include "sim/measure/metric_name.h"
 #include "sim/run/checks/claimed.h"
 #include "sim/scenario/cases.h"
+#include "sim/scenario/product/product.h"
 
 /* ---- Checks of reads ---- */
 
@@ -160,10 +161,8 @@ struct run_expectation evidence_weigh_expectation(const struct run *run, struct 
     }
     if (is_metric && row.verdict == VERDICT_VIOLATED && !metric_is_cost(row.expectation->subject) &&
         evidence_outgrows_group(run)) {
-        return row_inconclusive(
-            (struct run_expectation){.expectation = row.expectation},
-            (struct reason){REASON_GAP,
-                            .names = {"the product's many groups of replicas, and the log of its one group is full"}});
+        return row_inconclusive((struct run_expectation){.expectation = row.expectation},
+                                (struct reason){REASON_GAP, .names = {PRODUCT_GAP_OF_GROUPS}});
     }
     const bool wants_check = row.expectation->kind == EXPECT_CHECK && !row.expectation->is_violated;
     if (wants_check) {

@@ -294,10 +294,12 @@ struct expectation limit_for_clients(const struct run *run, const struct expecta
 
 /* By the verdict, and then by the value. A region without samples is inconclusive. */
 static bool is_worse(const struct measurement *one, const struct measurement *other, const struct expectation *limit) {
-    static const int ranks[] = {[VERDICT_HOLDS] = 0, [VERDICT_INCONCLUSIVE] = 1, [VERDICT_VIOLATED] = 2};
-    const int lead = ranks[one->is_known ? bounds_verdict(&one->bounds, limit) : VERDICT_INCONCLUSIVE] -
-                     ranks[other->is_known ? bounds_verdict(&other->bounds, limit) : VERDICT_INCONCLUSIVE];
-    return lead != 0 ? lead > 0 : limit->has_high ? one->value > other->value : one->value < other->value;
+    const enum verdict own = one->is_known ? bounds_verdict(&one->bounds, limit) : VERDICT_INCONCLUSIVE;
+    const enum verdict others = other->is_known ? bounds_verdict(&other->bounds, limit) : VERDICT_INCONCLUSIVE;
+    if (own != others) {
+        return own == VERDICT_VIOLATED || others == VERDICT_HOLDS;
+    }
+    return limit->has_high ? one->value > other->value : one->value < other->value;
 }
 
 static struct measurement measure_each(const struct run *run, const struct expectation *limit, unsigned causes) {

@@ -6,7 +6,7 @@
 #include "sim/machine/application.h"
 
 #include <assert.h>
-#include <math.h>
+#include <float.h>
 
 /* ---- Arrivals ---- */
 
@@ -35,7 +35,7 @@ static void arrange_next(struct load *load, uint32_t index, sim_time before) {
                                 world_key(load->world, client->arrival_key), &client->arrivals);
     const sim_time real = load_next_real(workload, at);
     if (real != at) {
-        client->arrivals = workload->arrivals == ARRIVALS_UNIFORM ? 0 : client->arrivals; /* they are staggered anew */
+        client->arrivals = workload->arrivals == ARRIVALS_UNIFORM ? 0 : client->arrivals; /* they are staggered again */
         if (real != SIM_NEVER) {
             arrange_next(load, index, real);
         }
@@ -353,7 +353,8 @@ double load_peak_over(const struct load *load, sim_time at) {
     for (uint32_t i = 0; i < load->config->workload_count; i++) {
         const struct arrivals *arrivals = &load->states[i].arrivals;
         const double factor = arrivals_factor(arrivals, at);
-        most = fmax(most, factor > 0 ? arrivals->most / factor : (double)INFINITY);
+        const double own = factor > 0 ? arrivals->most / factor : DBL_MAX;
+        most = own > most ? own : most;
     }
     return most;
 }

@@ -4,7 +4,6 @@
 #include "sim/load/internal.h"
 
 #include <assert.h>
-#include <math.h>
 
 /* In requests a second. A driver counts the silence of a node from its own first request, so no client may be idle. */
 static constexpr double least_rate = 1;
@@ -63,7 +62,7 @@ struct plan load_probe_due(struct load *load, const struct event *event) {
 
 /* ---- Streams ---- */
 
-/* Of one client. A closed loop is taken at its slowest: while its requests get no reply. */
+/* The rate of one client. A closed loop is taken at its slowest: while its requests get no reply. */
 static double real_rate(const struct workload_config *workload) {
     const struct call_policy *policy = &workload->policy;
     if (workload->arrivals == ARRIVALS_CLOSED) {
@@ -85,8 +84,9 @@ static void add_stream(struct load *load, const struct workload_config *workload
     if (share <= 0 || (!workload_is_light(workload) && !stream.is_beside)) {
         return;
     }
-    stream.gap =
-        (sim_time)(1e9 / fmax(least_rate, fmin(real, fmax(usual_rate, rate_of_client * stream.clients * share))));
+    const double of_clients = rate_of_client * stream.clients * share;
+    const double wanted = of_clients > usual_rate ? of_clients : usual_rate;
+    stream.gap = (sim_time)(1e9 / (stream.is_beside ? least_rate : real < wanted ? real : wanted));
     stream.sent = load->stream_count;
     load->streams =
         arena_array_reserve(load->arena, load->streams, load->stream_count, &load->stream_capacity, sizeof stream);
@@ -97,7 +97,7 @@ static void add_stream(struct load *load, const struct workload_config *workload
     if (from != SIM_NEVER) {
         schedule(load, load->stream_count - 1,
                  (from > workload->from ? from : workload->from) +
-                     (sim_time)((turns - floor(turns)) * (double)stream.gap));
+                     (sim_time)((turns - (double)(uint64_t)turns) * (double)stream.gap));
     }
 }
 

@@ -132,3 +132,7 @@ bool player_tick(struct player *player, double seconds) {
     playhead_advance(player, seconds);
     return true;
 }
+
+enum tab player_tab(const struct player *player) {
+    return player->view.tab;
+}

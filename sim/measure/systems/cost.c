@@ -2,7 +2,6 @@
 #include "sim/measure/time/interval.h"
 #include "sim/measure/value.h"
 
-#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -91,9 +90,9 @@ struct bill measures_bill(const struct cluster *cluster, const struct tariff *ta
         }
         bill.storage += prices[PRICE_STORED_GIB_MONTH] * it->stored_bytes / gib * hours / HOURS_OF_MONTH;
         bill.requests += (prices[PRICE_MILLION_READS] * reads +
-                          prices[PRICE_MILLION_WRITES] * writes * fmax(it->service_regions, 1)) /
+                          prices[PRICE_MILLION_WRITES] * writes * (it->service_regions > 0 ? it->service_regions : 1)) /
                          1e6;
-        bill.total = it->lacks_prices ? (double)NAN : bill.total;
+        bill.total = it->lacks_prices ? __builtin_nan("") : bill.total;
     }
     bill.total += bill.servers + bill.traffic + bill.storage + bill.requests;
     return bill;
@@ -105,8 +104,8 @@ static bool find_money(const struct query *query, double *hours, double *money) 
     const struct interval loaded = {query->measures->load != NULL ? load_waited_until(query->measures->load) : 0,
                                     SIM_NEVER};
     *hours = (double)window_length_within(query->filter.window, loaded) / 3.6e12;
-    *money = tariffs != NULL ? measures_bill(query->measures->cluster, tariffs, *hours).total : (double)NAN;
-    return query->is_all && !isnan(*money);
+    *money = tariffs != NULL ? measures_bill(query->measures->cluster, tariffs, *hours).total : 0;
+    return query->is_all && tariffs != NULL && !__builtin_isnan(*money);
 }
 
 bool cost_per_million(const struct query *query, double *value) {

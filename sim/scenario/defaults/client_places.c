@@ -3,6 +3,7 @@
 #include "sim/scenario/defaults/plan.h"
 
 #include "sim/scenario/designs.h"
+#include "sim/scenario/places/region_names.h"
 
 /* The different regions of the system's nodes, in the order of the nodes. Zones count as their region. */
 static struct fair_places regions_of_nodes(const struct network_config *network, const cJSON *system) {
@@ -17,7 +18,14 @@ static struct fair_places regions_of_homes(const struct network_config *network,
     while (load != NULL && json_get(json_get(load, "keys"), "homes") == NULL) {
         load = designs_next_workload(root, load);
     }
-    const struct fair_places places = fair_read_places(network, json_get(load, "clients"));
+    struct fair_places places = {.count = 0};
+    const cJSON *clients = json_get(load, "clients");
+    for (const cJSON *it = cJSON_IsObject(clients) ? clients->child : NULL; it != NULL; it = it->next) {
+        const uint32_t place = region_index(network, it->string);
+        if (place != CONFIG_NO_REGION && places.count < FAIR_MOST_PLACES) {
+            places.regions[places.count++] = place;
+        }
+    }
     return fair_regions_of(network, places.regions, places.count);
 }
 

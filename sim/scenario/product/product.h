@@ -152,7 +152,7 @@ struct product_harm {
     int64_t longer;   /* not 0: it only adds this many ns to a failover, or to the times in `turns_metrics` */
     /* Not 0: it only holds up the requests for a silent broker, until this time after the fault began, in ns. */
     int64_t client_wait;
-    double write_factor;     /* not 0: it only makes the latencies of writes up to so many times as long */
+    double write_factor;     /* not 0: it only multiplies the latencies of writes, by this at most */
     bool is_between_regions; /* it loses writes only with all nodes of a region */
     bool needs_two_nodes;    /* the loss of one node does no harm */
     bool stays_down; /* it begins when a leader returns in the model, and never ends; `turns` covers only that time */
@@ -238,5 +238,8 @@ const struct product *product_find(const char *name, const char *model);
 
 /* The names of all products, or of those that have settings; each once. */
 const char **product_list(struct arena *arena, bool needs_settings, size_t *count);
+
+/* What the model of a product with `has_many_groups` lacks. */
+#define PRODUCT_GAP_OF_GROUPS "the product's many groups of replicas, and the log of its one group is full"
 
 #endif

@@ -72,7 +72,7 @@ static bool stores(const struct system_config *system, uint32_t node) {
            node + traits_integer(system, "arbiters") < system->nodes - system->client_nodes;
 }
 
-/* Of each node that stores data. */
+/* The bytes of each node that stores data. */
 static double bytes_of_node(const struct system_config *system) {
     if (system->existing_count == 0 || !keeps_data(system)) {
         return 0;

@@ -232,7 +232,7 @@ static struct phrase find_cause_of_stop(const struct run *run, const struct run_
     return cause;
 }
 
-/* Of a limit that is violated; "": it is not known. */
+/* Why a limit is violated; "": it is not known. */
 static struct phrase find_cause(const struct run *run, const struct run_report *report,
                                 const struct run_expectation *judged) {
     const struct expectation *goal = judged->expectation;

@@ -26,7 +26,7 @@ static const struct case_result *find_worst(const struct case_result *like, cons
     return worst;
 }
 
-/* Of the systems that requests wait for. A store of leases is none of them. */
+/* Only systems that requests wait for count. A store of leases is none of them. */
 static bool is_serving_leader_lucky(const struct scenario *design) {
     for (uint32_t i = 0; i < design->system_count; i++) {
         bool serves = workloads_call(design->workloads, design->workload_count, i);

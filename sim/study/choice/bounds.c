@@ -4,6 +4,7 @@
 #include "sim/measure/metric_name.h"
 #include "sim/study/choice/home_candidates.h"
 
+#include <assert.h>
 #include <math.h>
 #include <string.h>
 
@@ -108,9 +109,8 @@ static double time_through(const struct search_problem *problem, const struct ca
     if (!needs_leader(candidate->variant, access) || entry == 0) {
         return there + quorum_time(problem, candidate, entry, access);
     }
-    /* A follower asks the leader about a read, but redirects the client of a write. */
-    return there + round_trip(problem, access == ACCESS_READ ? first : client, leader) +
-           quorum_time(problem, candidate, 0, access);
+    assert(access == ACCESS_READ); /* a follower asks the leader about it; a write goes to the leader itself */
+    return there + round_trip(problem, first, leader) + quorum_time(problem, candidate, 0, access);
 }
 
 double bounds_time(const struct search_problem *problem, const struct candidate *candidate, uint32_t home,
@@ -119,7 +119,8 @@ double bounds_time(const struct search_problem *problem, const struct candidate 
     if (candidate->variant->homes_survive != FAILURE_USUAL) {
         return home_least_time(problem, candidate->variant, client, access);
     }
-    if (candidate->variant->read_path == DESIGN_READS_AT_LEADER) {
+    if (candidate->variant->read_path == DESIGN_READS_AT_LEADER ||
+        (candidate->variant->has_leader && access == ACCESS_WRITE)) {
         return time_through(problem, candidate, client, 0, access);
     }
     double nearest = INFINITY, least = INFINITY;
