@@ -51,8 +51,8 @@ static bool has_fatal_zone(const struct network_config *network, const struct su
 
 /* The scenario does not name an implied zone, so its region stands for it if that is fatal too. */
 static bool is_listed(const struct network_config *network, const struct survival_limit *limit, uint32_t place) {
-    return limit->is_fatal[place] &&
-           (place < network->region_count || !limit->is_fatal[network_region_of(network, place)]);
+    const bool is_named = place < network->region_count;
+    return limit->is_fatal[place] && (is_named || !limit->is_fatal[network_region_of(network, place)]);
 }
 
 /* "Virginia or Ireland". A fatal zone stands for its region too. */
