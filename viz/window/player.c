@@ -44,7 +44,7 @@ struct player *player_open(const char *path, const struct document_version *firs
         player_free(player);
         return NULL;
     }
-    if (cases_has_requirements(player->session->shown[0])) {
+    if (player_has_requirements(player)) {
         player_show_tab(player, TAB_COMPARE);
     }
     return player;
@@ -133,6 +133,6 @@ bool player_tick(struct player *player, double seconds) {
     return true;
 }
 
-enum tab player_tab(const struct player *player) {
-    return player->view.tab;
+bool player_has_requirements(const struct player *player) {
+    return cases_has_requirements(player->session->shown[0]);
 }

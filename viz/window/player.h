@@ -42,7 +42,7 @@ enum tab {
     TAB_COUNT
 };
 void player_show_tab(struct player *player, enum tab tab);
-enum tab player_tab(const struct player *player);
+bool player_has_requirements(const struct player *player);
 void player_seek(struct player *player, sim_time at);
 void player_play(struct player *player, bool is_playing);
 /* Shows only the nodes and messages of this system, without the frame. NULL, or a name that the run lacks: all. */

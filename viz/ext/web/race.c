@@ -33,7 +33,7 @@ PAGE_CALLS(race_open) const char *race_open(const char *path, char *text, char *
     if (shown.player == NULL) {
         return shown.answer.bytes;
     }
-    if (player_tab(shown.player) != TAB_COMPARE) { /* requirements open on their table */
+    if (first != NULL || !player_has_requirements(shown.player)) { /* else it opens on their table */
         player_show_tab(shown.player, TAB_NODES);
     }
     return "";
