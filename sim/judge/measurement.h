@@ -9,7 +9,7 @@ struct measurement {
     bool is_known; /* false: the metric has no samples, and the rest means nothing */
     double value;  /* as measured, or what the figure is known to have reached; infinite if failures reach a latency */
     struct bounds bounds;
-    const char *clients; /* of a limit for each region: the name of the worst one */
+    const char *clients; /* the worst region, if the limit is for each */
 };
 
 /* A limit for each region, as the limit for the one with this name. With nullptr, it stays as it is. */

@@ -54,7 +54,7 @@ struct run_expectation {
     double value;         /* value of a metric, or of touched.total */
     struct bounds bounds; /* of that figure; both are 0 for a row without one */
     struct reason reason;
-    const char *clients; /* of a limit for each region: the name of the worst one; otherwise nullptr */
+    const char *clients; /* the worst region, if the limit is for each; otherwise nullptr */
 };
 
 /* A condition for any pass. The run is inconclusive if the row counts, and has a reason. */

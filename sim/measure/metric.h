@@ -26,8 +26,8 @@ enum price_kind {
 struct tariff {
     double prices[PRICE_KINDS]; /* in one currency */
     double servers, stored_bytes;
-    /* Of a service that is billed by the request, and has no servers or traffic: the regions that each pay for all
-     * writes. Otherwise 0. */
+    /* The regions that each pay for all writes, if it is a service that is billed by the request and has no servers or
+     * traffic. Otherwise 0. */
     uint32_t service_regions;
     bool lacks_prices;                /* for its requests, so its cost is unknown */
     bool lacks_server_price;          /* so a monthly cost may be higher */

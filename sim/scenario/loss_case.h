@@ -8,7 +8,7 @@
 
 void loss_case_name_node(const struct scenario *scenario, node_id node, char name[static CASE_NAME_BYTES]);
 
-/* Whether this region or zone has clients, who are lost with it. If there are no others, they stay, and must be served
+/* Whether this region or zone has clients that are lost with it. If there are no others, they stay, and must be served
  * from elsewhere. */
 bool loss_case_takes_clients(const struct scenario *scenario, const struct expectation *survive, uint32_t lost);
 bool loss_case_can_be_light(const struct scenario *scenario);

@@ -19,7 +19,7 @@ struct usual_failures {
     struct request_group *items;
     uint32_t count;
 };
-/* Of the requests from this time on, in a run without faults. */
+/* Counts the bad requests from this time on, in a run without faults. */
 struct usual_failures recovery_count_failures(const struct measures *measures, sim_time from);
 
 struct loss_recovery {
